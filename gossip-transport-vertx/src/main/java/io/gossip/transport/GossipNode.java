@@ -84,7 +84,7 @@ public final class GossipNode {
     private final NodeContextInvoker invoker;
     private final Handover handover;
     private final NodeInternals internals = new Internals();
-    private volatile Runnable onCloseBegin = () -> {};
+    private volatile Consumer<Boolean> onCloseBegin = isClose -> {};
     private volatile Supplier<Future<Void>> beforeClose = Future::succeededFuture;
 
     GossipNode(
@@ -523,7 +523,7 @@ public final class GossipNode {
     public Future<Void> leave() {
         Callable<Future<Void>> announce = () -> driver.handle(new Input.LeaveRequested());
         return invoker.whileRunning(() -> {
-            onCloseBegin.run();
+            onCloseBegin.accept(false);
             Future<Void> handedOver = handover.before(Future::succeededFuture);
             return handedOver.isComplete()
                     ? announce.call()
@@ -544,7 +544,7 @@ public final class GossipNode {
         // The steps are chained on the node, because the caller's event loop may block. If there is nothing to hand
         // over, the node closes before it runs the caller's next call.
         return invoker.end(() -> {
-            onCloseBegin.run();
+            onCloseBegin.accept(true);
             Future<Void> handedOver =
                     handover.before(() -> driver.ended().isComplete() ? driver.ended() : beforeClose.get());
             return handedOver.isComplete() ? driver.close() : handedOver.transform(done -> invoker.end(driver::close));
@@ -674,7 +674,7 @@ public final class GossipNode {
         }
 
         @Override
-        public void beforeClose(Runnable onBegin, Supplier<Future<Void>> step) {
+        public void beforeClose(Consumer<Boolean> onBegin, Supplier<Future<Void>> step) {
             onCloseBegin = onBegin;
             beforeClose = step;
         }

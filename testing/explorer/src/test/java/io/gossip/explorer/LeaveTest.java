@@ -226,6 +226,101 @@ class LeaveTest {
         });
     }
 
+    @ParameterizedTest(name = "with a counter: {0}")
+    @ValueSource(booleans = {true, false})
+    void theLastCopyWaitsForItsOnlySeedAndMeetsItsSuccessorThere(boolean hasCounter) {
+        Simulation.run(20031, simulation -> {
+            Host seed = simulation.addHost("seed");
+            simulation.await(seed.startNode(new GossipNodeOptions().setListenAddress(seed.gossipAddress()))
+                    .ready());
+            GossipNodeOptions options =
+                    new GossipNodeOptions().addSeedNode(seed.gossipAddress()).setExpectedMembers(2);
+            Member last = lastOfTwo(simulation, options);
+            simulation.await(hasCounter ? increment(last).<Void>mapEmpty() : logIn(last));
+            isolate(simulation, last).endAfter(ofSeconds(32));
+            Member successor = simulation.addHost("successor").start(options);
+            simulation.sleep(ofSeconds(20));
+
+            simulation.await(last.stop());
+
+            simulation.await(successor.ready());
+            if (hasCounter) {
+                assertThat(simulation.await(increment(successor))).isEqualTo(2);
+            } else {
+                assertThat(simulation.await(sessions(successor))).isOne();
+            }
+        });
+    }
+
+    private static Member lastOfTwo(Simulation simulation, GossipNodeOptions options) {
+        Member first = simulation.addHost("first").start(options);
+        Member last = simulation.addHost("last").start(options);
+        simulation.sleep(ofSeconds(10));
+        simulation.await(first.stop());
+        return last;
+    }
+
+    @ParameterizedTest(name = "its host is down: {0}")
+    @CsvSource({"false, 0, 2", "true, 25, 30"})
+    void theLastCopyWaitsForAnUnusedSeedOnlyIfItsHostIsSilent(boolean isDown, int minSeconds, int maxSeconds) {
+        Simulation.run(1, simulation -> {
+            Host unused = simulation.addHost("unused");
+            if (isDown) {
+                unused.powerOff();
+            }
+            Member only = simulation.addHost("only").start(new GossipNodeOptions().addSeedNode(unused.gossipAddress()));
+            simulation.await(only.ready());
+            simulation.await(logIn(only));
+
+            assertThat(timeToStop(simulation, List.of(only))).isBetween(ofSeconds(minSeconds), ofSeconds(maxSeconds));
+        });
+    }
+
+    @Test
+    void theLastCopyDoesNotWaitForASeedThatHasLeftWithItsHost() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = voters(simulation, 2);
+            simulation.await(logIn(members.get(0)));
+            simulation.await(members.get(1).stop());
+            members.get(1).host().powerOff();
+
+            assertThat(timeToStop(simulation, members.subList(0, 1))).isLessThan(ofSeconds(2));
+        });
+    }
+
+    @ParameterizedTest(name = "the heir uses consistent data: {0}")
+    @ValueSource(booleans = {true, false})
+    void theLastVoterServesWhileItWaitsForAnHeir(boolean canVote) {
+        Fleet.run(40293, fleet -> {
+            Simulation simulation = fleet.simulation;
+            fleet.options.setExpectedMembers(2);
+            fleet.start(2, 1);
+            Member last = fleet.data.get(0);
+            fleet.increment(last);
+            simulation.await(logIn(last));
+            simulation.await(fleet.data.get(1).stop());
+            Host host = fleet.newHost("heir");
+            simulation.network().delay(host, ofMillis(20));
+            Member heir = host.start(new GossipNodeOptions(fleet.options).setExpectedMembers(canVote ? 2 : null));
+            simulation.await(() -> last.manager().getNodes().size() == 3);
+            if (!canVote) {
+                simulation.await(heir.ready());
+            }
+            heir.pause().endAfter(ofSeconds(15));
+
+            Future<Void> stopped = last.stop();
+            simulation.sleep(ofSeconds(5));
+
+            assertThat(fleet.increment(fleet.workers.get(0))).isEqualTo(2);
+            simulation.await(stopped);
+            simulation.await(heir.ready());
+            assertThat(simulation.await(sessions(heir))).isOne();
+            if (canVote) {
+                assertThat(fleet.increment(heir)).isEqualTo(3);
+            }
+        });
+    }
+
     /** Two members in the fallback have a session, and leave. The third lacks it, and returns 3 s later. */
     private static void assertTheThirdInherits(Simulation simulation, BiFunction<Member, Member, Future<?>> leave) {
         List<Member> members = cluster(simulation, 3, new GossipNodeOptions());

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.lifecycle;
 
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.internal.table.Member;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +20,16 @@ public final class Patience {
     private static final long NEWLY_LISTED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private Patience() {}
+
+    /** {@return whether a member has announced that it stops, so that it is nobody's heir} */
+    public static boolean isStopping(Member member) {
+        return member.announces(EventBusReservedKeys.CLOSING);
+    }
+
+    /** {@return whether a leaving member may hope that this one takes its data} */
+    public static boolean mayInherit(Member member, long monotonicNanos) {
+        return !isStopping(member) && mayRespond(member, monotonicNanos);
+    }
 
     /** {@return whether a member is live, or may only be paused or cut off for a while} */
     public static boolean mayRespond(Member member, long monotonicNanos) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.seeds;
 
+import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -54,6 +55,14 @@ public final class Presence {
     /** {@return whether a member that gossip still lists had this address, and no live member has it} */
     public boolean isMissingAt(GossipAddress address) {
         return !isLiveAt(address) && members.at(address).findAny().isPresent();
+    }
+
+    /** {@return whether members are known at this address, and all have stopped, ended or long been dead} */
+    boolean isVacated(GossipAddress address, long nowNanos) {
+        List<Member> known = members.remembered()
+                .filter(member -> member.identity().gossipAddress().equals(address))
+                .toList();
+        return !known.isEmpty() && known.stream().noneMatch(member -> Patience.mayInherit(member, nowNanos));
     }
 
     /** {@return those of the addresses that no live member has} */

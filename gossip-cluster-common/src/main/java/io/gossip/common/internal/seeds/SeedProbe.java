@@ -27,11 +27,16 @@ import java.util.Set;
 public final class SeedProbe {
     private static final int POLLS_BETWEEN_PROBES = 10;
     private static final int MAX_PROBED_SEEDS = 8;
+    private static final int MAX_PORT_TESTS = 32;
 
     private final GossipNode node;
     private final Presence presence;
     private final Set<GossipAddress> probed = new HashSet<>();
     private final Map<GossipAddress, Environment.PortProbe> portTests = new LinkedHashMap<>();
+
+    /** A refusal is remembered, because hosts limit the rate of ICMP. */
+    private final Set<GossipAddress> refused = new HashSet<>();
+
     private int polls;
 
     public SeedProbe(GossipNode node) {
@@ -70,6 +75,25 @@ public final class SeedProbe {
      */
     public void testPort(Environment environment, GossipAddress seed) {
         portTests.computeIfAbsent(seed, key -> environment.probeUdp(new InetSocketAddress(ip(key), key.port())));
+    }
+
+    /** Starts to {@linkplain #testPort test the ports} of a limited number of these seed nodes. */
+    public void testPorts(Environment environment, List<GossipAddress> seeds) {
+        seeds.stream().limit(MAX_PORT_TESTS).forEach(seed -> testPort(environment, seed));
+    }
+
+    /**
+     * Ends the port tests, and returns the silent seed nodes that a partition may hide. The loopback has no partitions, and a
+     * dual-stack name lists each member twice.
+     */
+    public List<GossipAddress> mayBeCutOff(ClusterAccess access) {
+        List<GossipAddress> withoutMember = presence.silent(access.seedAddresses());
+        refused.addAll(finishPortTests());
+        refused.retainAll(withoutMember);
+        return withoutMember.stream()
+                .filter(seed -> seed.ip().length == node.self().gossipAddress().ip().length)
+                .filter(seed -> !ip(seed).isLoopbackAddress() && !refused.contains(seed))
+                .toList();
     }
 
     /** {@return the tested seed nodes whose ports are closed} */

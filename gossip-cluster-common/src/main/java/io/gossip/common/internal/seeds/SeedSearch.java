@@ -2,14 +2,22 @@
 package io.gossip.common.internal.seeds;
 
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the seed nodes before a leaving member concludes that it is the last one. A seed node that has just restarted can be
- * ready before any other member knows it. Confined to the context of the node.
+ * ready before any other member knows it.
+ *
+ * <p>That takes half a second. The last copy of some data waits on while a partition may hide a seed node, and its owner sets the
+ * limit. It does not wait for an address whose member it has seen leave or end, so a whole cluster still stops quickly.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
  */
 public final class SeedSearch {
     /** The interval at which {@link #poll} must be called. */
@@ -20,31 +28,67 @@ public final class SeedSearch {
 
     private static final long LOOKUP_TIMEOUT_MILLIS = 1_500;
 
+    private static final long PORT_TEST_MILLIS = 200;
+    private static final long LOOKUP_INTERVAL_MILLIS = 2_000;
+
+    /** When a partition heals, a seed node is live before the members that it introduces. */
+    private static final long SETTLE_MILLIS = 2_000;
+
     private final GossipNode node;
+    private final Environment environment;
+    private final Presence presence;
     private final SeedProbe seeds;
     private @Nullable Future<Void> lookup;
     private long lookupDeadlineMillis;
     private long lastLookupMillis;
+    private List<GossipAddress> hidden = List.of();
+    private long nextTestMillis;
+    private long nextLookupMillis;
+    private long settledMillis;
 
-    public SeedSearch(GossipNode node) {
+    public SeedSearch(GossipNode node, Environment environment) {
         this.node = node;
         this.seeds = new SeedProbe(node);
+        this.environment = environment;
+        this.presence = Presence.of(node);
+        node.termination().onComplete(ended -> seeds.finishPortTests());
     }
 
     /**
      * Contacts the silent seed nodes. The first call with {@code isAlone} looks up their names and starts the wait.
      *
+     * @param isLastCopy whether data is lost if this member finds nobody
      * @param nowMillis a time that does not advance while the process is paused
      * @return whether a seed node may still respond
      */
-    public boolean poll(ClusterAccess access, boolean isAlone, long nowMillis) {
+    public boolean poll(ClusterAccess access, boolean isAlone, boolean isLastCopy, long nowMillis) {
         if (lookup == null && isAlone) {
             lookup = NodeInternals.of(node).refreshSeeds();
             lookupDeadlineMillis = nowMillis + LOOKUP_TIMEOUT_MILLIS;
             lastLookupMillis = nowMillis;
+            nextLookupMillis = nowMillis + LOOKUP_INTERVAL_MILLIS;
         }
         boolean isLookingUp = lookup != null && !lookup.isComplete() && nowMillis < lookupDeadlineMillis;
         lastLookupMillis = isLookingUp ? nowMillis : lastLookupMillis;
-        return (seeds.poll(access) && nowMillis - lastLookupMillis < SEED_TIMEOUT_MILLIS) || isLookingUp;
+        boolean isHidden = isAlone && isLastCopy && pollHidden(access, nowMillis);
+        return (seeds.poll(access) && nowMillis - lastLookupMillis < SEED_TIMEOUT_MILLIS) || isLookingUp || isHidden;
+    }
+
+    private boolean pollHidden(ClusterAccess access, long nowMillis) {
+        if (nowMillis >= nextTestMillis) {
+            nextTestMillis = nowMillis + PORT_TEST_MILLIS;
+            if (hidden.stream().anyMatch(presence::isLiveAt)) {
+                settledMillis = nowMillis + SETTLE_MILLIS;
+            }
+            hidden = seeds.mayBeCutOff(access).stream()
+                    .filter(seed -> !presence.isVacated(seed, environment.nanoTime()))
+                    .toList();
+            seeds.testPorts(environment, hidden);
+        }
+        if (!hidden.isEmpty() && nowMillis >= nextLookupMillis) {
+            nextLookupMillis = nowMillis + LOOKUP_INTERVAL_MILLIS;
+            NodeInternals.of(node).refreshSeeds();
+        }
+        return !hidden.isEmpty() || nowMillis < settledMillis;
     }
 }

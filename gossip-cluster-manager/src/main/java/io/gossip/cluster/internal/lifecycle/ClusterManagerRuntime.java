@@ -21,6 +21,7 @@ import io.gossip.cluster.internal.vertx.BusConnections;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.lifecycle.AfterVote;
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
@@ -102,7 +103,9 @@ public final class ClusterManagerRuntime {
     private final StateVersionAckTracker closing;
     private final StateVersionAckTracker fallbackWrites;
     private @Nullable Future<Void> handover;
-    private @Nullable Long leaveStartMillis;
+    private boolean isLeaving;
+    private boolean isClosing;
+    private long voteMillis;
     /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
     private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
 
@@ -198,7 +201,14 @@ public final class ClusterManagerRuntime {
             members.keepPausedConsumers();
         }
         NodeInternals.of(node).attach(Reachable.class, members::reachable);
-        NodeInternals.of(node).beforeClose(() -> node.withState(access -> beginLeave()), this::handOver);
+        NodeInternals.of(node)
+                .beforeClose(
+                        isClose -> node.withState(access -> {
+                            beginLeave(isClose);
+                            return null;
+                        }),
+                        this::handOver);
+        NodeInternals.of(node).attach(AfterVote.class, this::afterVote);
         node.termination().onComplete(ended -> maps.close());
         return maps.start()
                 .compose(started -> NodeInternals.of(node).observeMembers(this::changed))
@@ -398,7 +408,7 @@ public final class ClusterManagerRuntime {
      */
     public Future<Void> leave(Supplier<Future<Void>> leaveGroup) {
         return runOnNode(access -> {
-                    beginLeave();
+                    beginLeave(true);
                     Future<Void> group = leaveGroup.get();
                     return group.transform(left -> handOver())
                             .eventually(node::close)
@@ -408,20 +418,27 @@ public final class ClusterManagerRuntime {
                 .eventually(loop::close);
     }
 
-    /** Announces the leave, so that members that all stop do not wait for each other; {@return the running time of the first call} */
-    private long beginLeave() {
-        if (leaveStartMillis == null) {
-            leaveStartMillis = maps.replica().runningMillis();
+    /** Announces the leave, so that members that all stop do not wait for each other. */
+    private void beginLeave(boolean isClose) {
+        isClosing |= isClose;
+        if (!isLeaving) {
+            isLeaving = true;
             controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
         }
-        return leaveStartMillis;
+    }
+
+    /** The maps stay in use if the application leaves only the Raft group. */
+    private Future<Void> afterVote(long waitedMillis) {
+        voteMillis = isLeaving ? waitedMillis : 0;
+        return isClosing ? handOver() : Future.succeededFuture();
     }
 
     /** Runs once, whether Vert.x or the node is closed first. */
     private Future<Void> handOver() {
         return runOnNode(access -> {
             if (handover == null) {
-                handover = LeaveMapHandoverBarrier.await(context, node, maps, statusRecorder, beginLeave());
+                handover = LeaveMapHandoverBarrier.await(
+                        context, node, maps, statusRecorder, maps.replica().runningMillis() - voteMillis);
             }
             return handover;
         });

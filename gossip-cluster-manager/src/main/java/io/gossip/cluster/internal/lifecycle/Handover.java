@@ -9,7 +9,7 @@ import io.gossip.common.internal.lifecycle.Patience;
  *
  * <p>The failure detector does not decide who could take the entries: a member that was declared dead may only be paused, and a seed
  * node that has just restarted is not known at all. So the member waits while it knows a candidate, and asks its seed nodes before it
- * concludes that there is none. That takes half a second, so a whole cluster stops quickly.
+ * concludes that there is none. {@code SeedSearch} decides how long that takes.
  *
  * <p>The limit counts from the beginning of the leave, so a member that has waited in vain with its Raft vote does not wait for the same
  * silent members again. Only a transfer that makes progress can use a whole limit of its own.

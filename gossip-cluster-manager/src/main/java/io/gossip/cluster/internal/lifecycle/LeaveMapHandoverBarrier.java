@@ -11,6 +11,7 @@ import io.gossip.common.internal.seeds.SeedSearch;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -47,7 +48,7 @@ final class LeaveMapHandoverBarrier {
         this.heirs = Heirs.seek(node, maps);
         this.handover = new Handover(leaveStartMillis, maps.replica().runningMillis());
         this.noticeMillis = maps.replica().runningMillis() + Patience.NOTICE_MILLIS;
-        this.seeds = new SeedSearch(node);
+        this.seeds = new SeedSearch(node, Environment.of(context.owner()));
     }
 
     /** {@return completes when the member may stop; fails with a {@link TimeoutException} if a candidate has not taken the entries} */
@@ -78,8 +79,8 @@ final class LeaveMapHandoverBarrier {
         }
         long now = maps.replica().runningMillis();
         Answer confirmation = heirs.poll(access);
-        boolean isAskingSeeds =
-                confirmation instanceof Answer.Wait && seeds.poll(access, !heirs.hasLiveCandidate(), now);
+        boolean isAskingSeeds = confirmation instanceof Answer.Wait
+                && seeds.poll(access, !heirs.hasLiveCandidate(), maps.store().bytes() > 0, now);
         Handover.Facts facts = new Handover.Facts(
                 confirmation,
                 maps.replica().status().lastTransferMillis(),
@@ -95,13 +96,15 @@ final class LeaveMapHandoverBarrier {
                     + " otherwise stop a member only while another one is ready");
         }
         if (answer instanceof Answer.Wait) {
-            if (now > noticeMillis && facts.hasCandidate()) {
+            if (now > noticeMillis) {
                 noticeMillis = Long.MAX_VALUE;
                 ClusterManagerStatusRecorder.LOG.log(
                         Level.INFO,
-                        "This member delays its stop for up to " + Patience.TIMEOUT_MILLIS / 1_000
-                                + " s, until one of these members has its map entries: "
-                                + MemberNamesAbbreviator.of(heirs.candidates()));
+                        "This member delays its stop for up to " + Patience.TIMEOUT_MILLIS / 1_000 + " s, until "
+                                + (facts.hasCandidate()
+                                        ? "one of these members has its map entries: "
+                                                + MemberNamesAbbreviator.of(heirs.candidates())
+                                        : "a silent seed node responds, because no other member has its map entries"));
             }
             TimerHandleFactory.setTimer(context, SeedSearch.POLL_MILLIS, this::poll);
         } else if (answer instanceof Answer.Fail failure) {

@@ -8,24 +8,18 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Collects the evidence for {@link SeedSilence} while a member is not ready. Confined to the context of the node. */
 final class SeedWatch {
     private static final int POLLS_BETWEEN_PROBES = 5;
     private static final int POLLS_BETWEEN_LOOKUPS = 20;
-    private static final int MAX_PORT_TESTS = 32;
 
     private final GossipNode node;
     private final Environment environment;
     private final Presence presence;
     private final SeedProbe probe;
     private final boolean isStrict;
-
-    /** A refusal is remembered, because hosts limit the rate of ICMP. */
-    private final Set<GossipAddress> refused = new HashSet<>();
 
     private long polls;
 
@@ -49,14 +43,14 @@ final class SeedWatch {
                 probe.contactSilent(access.seedAddresses());
             }
             if (!isStrict) {
-                silent(access).stream().limit(MAX_PORT_TESTS).forEach(seed -> probe.testPort(environment, seed));
+                probe.testPorts(environment, probe.mayBeCutOff(access));
             }
         }
     }
 
     /** {@return the current evidence} Ends the port tests of the last poll. */
     SeedSilence silence(ClusterAccess access) {
-        List<GossipAddress> silent = silent(access);
+        List<GossipAddress> silent = probe.mayBeCutOff(access);
         List<List<GossipAddress>> answers = NodeInternals.of(node).seedAnswers();
         boolean isUnresolved = access.seedAddresses().isEmpty()
                 && !answers.isEmpty()
@@ -64,16 +58,5 @@ final class SeedWatch {
         return isUnresolved && presence.isAlone()
                 ? SeedSilence.UNRESOLVED
                 : SeedSilence.of(silent, answers, isStrict || presence.isAlone());
-    }
-
-    /** The loopback has no partitions, and a dual-stack name lists each member twice. */
-    private List<GossipAddress> silent(ClusterAccess access) {
-        List<GossipAddress> withoutMember = presence.silent(access.seedAddresses());
-        refused.addAll(probe.finishPortTests());
-        refused.retainAll(withoutMember);
-        return withoutMember.stream()
-                .filter(seed -> seed.ip().length == node.self().gossipAddress().ip().length)
-                .filter(seed -> !SeedProbe.ip(seed).isLoopbackAddress() && !refused.contains(seed))
-                .toList();
     }
 }

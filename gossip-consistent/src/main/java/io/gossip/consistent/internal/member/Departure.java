@@ -71,6 +71,10 @@ final class Departure {
         return state;
     }
 
+    long waitedMillis(long nowMillis) {
+        return nowMillis - startMillis;
+    }
+
     /** {@return whether a session is to be closed now} This is true once per session. */
     boolean startsClosing(long session, long nowMillis) {
         if (session == 0
@@ -89,20 +93,21 @@ final class Departure {
         return isDue;
     }
 
-    /** Must be called until the answer is no longer to wait. */
+    /** Must be called until the member stops. A successor that appears within the limit renews the wait. */
     Answer step(Facts facts, long nowMillis) {
-        State next = next(facts);
+
         boolean isPointless = facts.isGroupSilent && !facts.mayBeRelieved();
-        boolean isOverdue = nowMillis - startMillis > Patience.TIMEOUT_MILLIS;
+        boolean isOverdue = waitedMillis(nowMillis) > Patience.TIMEOUT_MILLIS;
+        State next = next(facts, isOverdue);
         state = next != State.RELEASED && (isPointless || isOverdue) ? State.GAVE_UP : next;
         return state.answer;
     }
 
-    private static State next(Facts facts) {
+    private static State next(Facts facts, boolean isOverdue) {
         if (facts.isReplica && (!facts.isAlone || facts.mayBeRelieved())) {
             return State.HANDING_OVER;
         }
-        if (facts.isReplica && facts.isAskingSeeds) {
+        if (facts.isReplica && facts.isAskingSeeds && !isOverdue) {
             return State.ASKING_SEEDS;
         }
         return facts.hasSession ? State.CLOSING_SESSION : State.RELEASED;

@@ -186,9 +186,10 @@ public abstract class NodeInternals {
 
     /**
      * Sets a step that every {@link GossipNode#close} of the running node awaits after it has left the Raft group. The
-     * node closes even if the step fails. {@code onBegin} runs at the beginning of each close, before the group is left.
+     * node closes even if the step fails. {@code onBegin} runs at the beginning of each close (true) or mere leave (false), before
+     * the group is left.
      */
-    public abstract void beforeClose(Runnable onBegin, Supplier<Future<Void>> step);
+    public abstract void beforeClose(Consumer<Boolean> onBegin, Supplier<Future<Void>> step);
 
     /**
      * Attaches an extension to the node, replacing any earlier one of the same type. This lets one module offer an

@@ -75,7 +75,7 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
     /** {@return whether the member has a cluster manager that is neither closing nor gone, even if it is not live} */
     public boolean intendsToStay() {
         return (member.announces(EventBusReservedKeys.NODE) || replicates())
-                && !member.announces(EventBusReservedKeys.CLOSING)
+                && !Patience.isStopping(member)
                 && !member.isProbablyGone();
     }
 
