@@ -623,6 +623,7 @@
                 <excludes>
                   <exclude>io/gossip/transport/ShutdownHook*.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/CacheBypassingHostResolver.class</exclude>
+                  <exclude>io/gossip/transport/internal/environment/ExitHook.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/SystemEnvironment.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/SystemPool.class</exclude>
                   <exclude>io/gossip/transport/internal/environment/SystemRoutingTable.class</exclude>
@@ -680,7 +681,7 @@
                 </signaturesFiles>
                 <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
                 <failOnMissingClasses>false</failOnMissingClasses>
-                <!-- Programs own their process, and only the application calls ShutdownHook. -->
+                <!-- Programs own their process, and only the application asks for a shutdown hook. -->
                 <excludes>
                   <exclude>io/gossip/benchmarks/**</exclude>
                   <exclude>io/gossip/cli/**</exclude>
@@ -688,6 +689,7 @@
                   <exclude>io/gossip/explorer/Explore.class</exclude>
                   <exclude>io/gossip/junit/internal/vertx/VertxLauncher.class</exclude> <!-- It owns its Vert.x. -->
                   <exclude>io/gossip/transport/ShutdownHook.class</exclude>
+                  <exclude>io/gossip/transport/internal/environment/ExitHook.class</exclude>
                 </excludes>
               </configuration>
             </execution>

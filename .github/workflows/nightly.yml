@@ -177,6 +177,11 @@ jobs:
             build: -DskipTests package
             command: .ci/proxy long
             minutes: 10
+          - name: exit-handover
+            command: >-
+              mvn -pl gossip-cluster-manager -am test -Dtest=ExitHandoverIT -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.drain.seconds=20
+            minutes: 10
           - name: hung-consumer
             command: >-
               mvn -pl gossip-cluster-manager -am test -Dtest=HungConsumerIT -Dsurefire.failIfNoSpecifiedTests=false

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.lifecycle.Draining;
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.ConsistentCapacity;
@@ -143,7 +144,8 @@ public final class ConsistentData implements GroupPart {
 
     /**
      * Joins the cluster's Raft group. The future completes without waiting for other members. Operations that are
-     * submitted before the group has been bootstrapped wait for it until they time out.
+     * submitted before the group has been bootstrapped wait for it until they time out, which
+     * {@link GossipNodeOptions#setBootstrapWait} postpones.
      *
      * <p>A node joins only once. Later calls return the same instance, also for the node of a cluster manager.
      *
@@ -202,6 +204,7 @@ public final class ConsistentData implements GroupPart {
                             () -> data.operations.run(
                                     () -> CompletableFuture.completedFuture(data.member.stateBytes())));
             NodeInternals.of(node).registerGroup(data);
+            NodeInternals.of(node).attach(Draining.class, () -> data.operations.run(data.member::drain));
             NodeInternals.of(node)
                     .attach(
                             VoterReadiness.class,

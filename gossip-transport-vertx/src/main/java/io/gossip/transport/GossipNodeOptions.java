@@ -1105,6 +1105,40 @@ public class GossipNodeOptions {
         return setMillis(BOOTSTRAP_TIMEOUT, value);
     }
 
+    /** {@return how long after the start operations wait for the first bootstrap of the Raft group} */
+    public Duration getBootstrapWait() {
+        return Duration.ofMillis(values.get(BOOTSTRAP_WAIT));
+    }
+
+    /**
+     * Sets how long after this member's start operations on consistent maps and counters wait for the first bootstrap of the
+     * Raft group, before their usual timeout begins. A lock request has only its caller's timeout. A change needs a restart.
+     *
+     * @param value 0 (the default) to 1 day; {@code bootstrapWaitMillis} in JSON. The {@linkplain #setDefaults defaults} 0.6
+     *     select 2 minutes.
+     * @return these options
+     */
+    public GossipNodeOptions setBootstrapWait(Duration value) {
+        return setMillis(BOOTSTRAP_WAIT, value);
+    }
+
+    /** {@return whether a cluster manager hands over its data when the JVM exits} */
+    public boolean isExitHandover() {
+        return values.get(EXIT_HANDOVER);
+    }
+
+    /**
+     * Sets whether a cluster manager hands over its Raft vote and its map entries when the JVM exits, as on SIGTERM. That delays
+     * the exit by at most 30 s. Unlike {@link ShutdownHook}, it closes nothing, so the application can use the cluster until the
+     * process ends. A change needs a restart.
+     *
+     * @param value false by default; the {@linkplain #setDefaults defaults} 0.6 select true
+     * @return these options
+     */
+    public GossipNodeOptions setExitHandover(boolean value) {
+        return set(EXIT_HANDOVER, value);
+    }
+
     /** {@return whether this member holds no map replica and never votes} */
     public boolean isLiteMember() {
         return values.get(LITE_MEMBER);

@@ -493,6 +493,17 @@ public final class NodeOptionTable {
                             + " `buildClustered()`.")
             .fixed();
 
+    static final Option<Boolean> EXIT_HANDOVER = OPTIONS.define(NETWORK, "exitHandover", Form.truth())
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(false)
+            .defaultSince("0.6", true)
+            .defaultText("false; with defaults=0.6, true")
+            .description(
+                    "Whether this member hands over its Raft vote and its map entries when the JVM exits, as on SIGTERM.")
+            .guidance(
+                    "It closes nothing, so the application can use the cluster until the process ends. Silent members can "
+                            + "delay the exit by up to 30 s.")
+            .fixed();
     static final Option<String> ADMIN_ADDRESS = OPTIONS.define(HTTP, "adminAddress", new AddressType(HostPort::parse))
             .key("admin-addr")
             .scopes(CLUSTER_MANAGER)
@@ -564,6 +575,19 @@ public final class NodeOptionTable {
                             + "but then a seed address that stays silent blocks the bootstrap.")
             .fixed();
 
+    static final Option<Long> BOOTSTRAP_WAIT = OPTIONS.define(
+                    CONSISTENT_DATA, "bootstrapWaitMillis", Form.millis(0, 24 * HOUR))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(0L)
+            .defaultSince("0.6", 120_000L)
+            .defaultText("0; with defaults=0.6, 2m")
+            .description(
+                    "The time after a member's start for which operations on consistent maps and counters wait for the "
+                            + "first Raft bootstrap.")
+            .guidance(
+                    "Their usual timeout of 5 s begins afterwards. Keep it above `bootstrap-timeout`. A lock request has "
+                            + "only its caller's timeout.")
+            .fixed();
     static final Option<QuorumRecovery> QUORUM_RECOVERY = OPTIONS.define(
                     CONSISTENT_DATA, "quorumRecovery", Form.word(QuorumRecovery.values(), QuorumRecovery::word))
             .scopes(VERTICLE, CLUSTER_MANAGER)

@@ -26,6 +26,8 @@ class DefaultsTest {
                 .containsExactlyInAnyOrderElementsOf("""
                         defaults=0.6
                         node-left-delay=60000
+                        bootstrap-wait=120000
+                        exit-handover=true
                         pause-timeout=16000
                         """.lines().toList());
     }

@@ -84,6 +84,8 @@ class GossipNodeOptionsTest {
             .put("singletonMaxBlockedTimeMillis", 24_000L)
             .put("bootstrapTimeoutMillis", "never")
             .put("startHold", "seeds")
+            .put("exitHandover", true)
+            .put("bootstrapWaitMillis", 31_000L)
             .put("liteMember", true)
             .put("quorumRecovery", "available")
             .put("quorumRecoveryTimeoutMillis", 23_000L)

@@ -23,7 +23,7 @@ public final class Patience {
 
     /** {@return whether a member has announced that it stops, so that it is nobody's heir} */
     public static boolean isStopping(Member member) {
-        return member.announces(EventBusReservedKeys.CLOSING);
+        return member.announces(EventBusReservedKeys.CLOSING) || member.announces(Draining.KEY);
     }
 
     /** {@return whether a leaving member may hope that this one takes its data} */

@@ -210,6 +210,9 @@ public final class ClusterManagerRuntime {
                         this::handOver);
         NodeInternals.of(node).attach(AfterVote.class, this::afterVote);
         node.termination().onComplete(ended -> maps.close());
+        if (node.options().isExitHandover() && maps.hasReplica()) {
+            new ExitHandover(context, node, maps, controlKeys, statusRecorder).install();
+        }
         return maps.start()
                 .compose(started -> NodeInternals.of(node).observeMembers(this::changed))
                 .map(this);
@@ -438,7 +441,7 @@ public final class ClusterManagerRuntime {
         return runOnNode(access -> {
             if (handover == null) {
                 handover = LeaveMapHandoverBarrier.await(
-                        context, node, maps, statusRecorder, maps.replica().runningMillis() - voteMillis);
+                        context, node, maps, statusRecorder, maps.replica().runningMillis() - voteMillis, true);
             }
             return handover;
         });

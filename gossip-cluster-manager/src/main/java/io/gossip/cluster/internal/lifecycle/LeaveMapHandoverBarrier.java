@@ -5,6 +5,7 @@ import io.gossip.cluster.internal.maps.Heirs;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.common.internal.seeds.SeedSearch;
@@ -12,6 +13,7 @@ import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -33,6 +35,9 @@ final class LeaveMapHandoverBarrier {
     private final SeedSearch seeds;
     private final Heirs heirs;
     private final Handover handover;
+    /** False at the exit of the process, when the application may go on writing. */
+    private final boolean isFinal;
+
     private long noticeMillis;
 
     private LeaveMapHandoverBarrier(
@@ -40,12 +45,14 @@ final class LeaveMapHandoverBarrier {
             GossipNode node,
             MapReplicationRuntime maps,
             ClusterManagerStatusRecorder statusRecorder,
-            long leaveStartMillis) {
+            long leaveStartMillis,
+            boolean isFinal) {
+        this.isFinal = isFinal;
         this.context = context;
         this.node = node;
         this.maps = maps;
         this.statusRecorder = statusRecorder;
-        this.heirs = Heirs.seek(node, maps);
+        this.heirs = Heirs.seek(node, maps, isFinal);
         this.handover = new Handover(leaveStartMillis, maps.replica().runningMillis());
         this.noticeMillis = maps.replica().runningMillis() + Patience.NOTICE_MILLIS;
         this.seeds = new SeedSearch(node, Environment.of(context.owner()));
@@ -57,11 +64,12 @@ final class LeaveMapHandoverBarrier {
             GossipNode node,
             MapReplicationRuntime maps,
             ClusterManagerStatusRecorder statusRecorder,
-            long leaveStartMillis) {
+            long leaveStartMillis,
+            boolean isFinal) {
         LeaveMapHandoverBarrier barrier =
-                new LeaveMapHandoverBarrier(context, node, maps, statusRecorder, leaveStartMillis);
+                new LeaveMapHandoverBarrier(context, node, maps, statusRecorder, leaveStartMillis, isFinal);
         barrier.poll();
-        return barrier.passed.future().andThen(ended -> maps.seal());
+        return barrier.passed.future().andThen(ended -> barrier.heirs.seal());
     }
 
     private void poll() {
@@ -90,7 +98,7 @@ final class LeaveMapHandoverBarrier {
                 !maps.isUpToDate());
         Answer answer = handover.step(facts, now);
         if (handover.state() == Handover.State.SEALED) {
-            maps.seal();
+            heirs.seal();
         } else if (handover.state() == Handover.State.LAST_MEMBER) {
             warn("it knows no reachable member that stays. This is normal when the whole cluster stops;"
                     + " otherwise stop a member only while another one is ready");
@@ -119,9 +127,12 @@ final class LeaveMapHandoverBarrier {
         passed.fail(new TimeoutException(warn(reason)));
     }
 
-    private static String warn(String reason) {
+    private String warn(String reason) {
         String message = "This member leaves although map entries may be lost: " + reason;
-        ClusterManagerStatusRecorder.LOG.log(Level.WARNING, message);
+        // A close that has begun reports the outcome itself.
+        if (isFinal || !NodeInternals.of(node).members().self().announces(EventBusReservedKeys.CLOSING)) {
+            ClusterManagerStatusRecorder.LOG.log(Level.WARNING, message);
+        }
         return message;
     }
 }

@@ -19,17 +19,19 @@ import java.util.List;
 public final class Heirs {
     private final MapReplicationRuntime maps;
     private final FallbackReceipts receipts;
+    private final boolean isFinal;
 
-    private Heirs(GossipNode node, MapReplicationRuntime maps) {
+    private Heirs(GossipNode node, MapReplicationRuntime maps, boolean isFinal) {
+        this.isFinal = isFinal;
         this.maps = maps;
         this.receipts = new FallbackReceipts(node);
     }
 
-    /** Begins to offer the entries. From now on, this member is nobody's heir. */
-    public static Heirs seek(GossipNode node, MapReplicationRuntime maps) {
+    /** Begins to offer the entries. From now on, this member is nobody's heir. Unless the offer {@code isFinal}, writes go on. */
+    public static Heirs seek(GossipNode node, MapReplicationRuntime maps, boolean isFinal) {
         maps.replica().markLeaving();
         maps.fallback().markLeaving();
-        return new Heirs(node, maps);
+        return new Heirs(node, maps, isFinal);
     }
 
     /** Advances the handover; {@return proceed if an heir has everything, or if there is nothing to hand over} */
@@ -39,11 +41,12 @@ public final class Heirs {
         if (!maps.isUpToDate()) {
             return unconfirmed(); // writes may be waiting for the catch-up
         }
-        if (!hasHistory() || isTaken(maps.replica().handOver())) {
+        if (!hasHistory()
+                || isTaken(isFinal ? maps.replica().handOver() : maps.replica().handOverEarlierWrites())) {
             return Answer.PROCEED;
         }
         if (!readers.isEmpty() && !maps.fallback().hasWork()) {
-            maps.seal(); // the readers confirm only the current version
+            seal(); // the readers confirm only the current version
             receipts.request(access, readers, maps.fallbackVersion());
         }
         if (!hasReceipt) {
@@ -54,6 +57,13 @@ public final class Heirs {
         }
         boolean mayConnect = !maps.fallback().readers().containsAll(candidates());
         return mayConnect ? new Answer.Wait(omission()) : new Answer.Fail(omission());
+    }
+
+    /** Rejects further writes, if the offer is final. */
+    public void seal() {
+        if (isFinal) {
+            maps.seal();
+        }
     }
 
     /** {@return the members that could become heirs through the gossip fallback} */

@@ -572,6 +572,14 @@ public final class RaftGroupClient {
         }
     }
 
+    /** Starts the timeouts of the queued calls anew; {@return whether there are any that can time out} */
+    public boolean restartTimeouts() {
+        long nowNanos = environment.nanoTime();
+        queue.forEach(call -> call.startNanos = nowNanos);
+        silentMillis = 0;
+        return queue.stream().anyMatch(call -> call.timeoutNanos != NO_TIMEOUT);
+    }
+
     private void failOverdueCalls(long nowNanos) {
         List<Call<?>> overdue = allCalls(call -> call.isOverdue(nowNanos));
         if (!overdue.isEmpty()) {

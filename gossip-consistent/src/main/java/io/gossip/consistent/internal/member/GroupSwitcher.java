@@ -54,7 +54,7 @@ final class GroupSwitcher {
      *
      * @param wake ends its rest
      * @param keepAlive sends a keep-alive, which carries the {@linkplain #tokenFloor() token floor}
-     * @param hasLeft whether it is leaving or has stopped, and so must start no replica
+     * @param hasLeft whether it is draining, leaving or has stopped, and so must start no replica
      */
     record Wiring(
             BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender,

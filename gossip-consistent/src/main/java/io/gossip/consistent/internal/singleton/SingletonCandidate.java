@@ -134,6 +134,8 @@ final class SingletonCandidate {
         } else if (isBlocked) {
             isBlocked = !probe.isDone();
             idleSinceNanos = environment.nanoTime();
+        } else if (member.isDraining()) {
+            cancelRequest();
         } else if (request != null) {
             keepBehind(plan.successor(name));
         } else if (requests == 0 && member.view().group() == null) {
@@ -191,7 +193,7 @@ final class SingletonCandidate {
     }
 
     private void granted(HeldLock lock) {
-        if (!isLeaseSafe()) {
+        if (!isLeaseSafe() || member.isDraining()) {
             lock.release(); // there would be no time to stop
             return;
         }
@@ -330,7 +332,8 @@ final class SingletonCandidate {
     }
 
     private void announce() {
-        Optional<String> text = isClosing && term == null ? Optional.empty() : Optional.of(key().write());
+        Optional<String> text =
+                (isClosing || member.isDraining()) && term == null ? Optional.empty() : Optional.of(key().write());
         if (!text.equals(announced)) {
             announced = text;
             announcer.accept(text);

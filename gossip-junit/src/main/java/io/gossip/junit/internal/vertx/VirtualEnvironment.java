@@ -18,6 +18,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,8 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The clocks, randomness, executors, routes and name resolution of one simulated process. */
 final class VirtualEnvironment implements Environment, HostRoutingTable {
@@ -82,6 +85,11 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     @Override
     public Disk disk() {
         return process.disk();
+    }
+
+    @Override
+    public Runnable onExit(Supplier<CompletableFuture<Void>> task, Duration limit) {
+        return () -> {};
     }
 
     @Override

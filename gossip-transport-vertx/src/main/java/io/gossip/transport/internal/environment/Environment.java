@@ -7,9 +7,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Everything that a member takes from its machine other than through Vert.x.
@@ -66,6 +69,14 @@ public interface Environment {
      *     {@link java.util.concurrent.RejectedExecutionException}
      */
     Pool newPool(String name, int threads, int maxQueued);
+
+    /**
+     * Makes the exit of the process wait for a task. Does nothing if the exit has begun, or if the process is simulated.
+     *
+     * @param task starts on the thread that exits, and must neither block nor throw
+     * @return removes the task
+     */
+    Runnable onExit(Supplier<CompletableFuture<Void>> task, Duration limit);
 
     /** Threads for work that must delay neither an event loop nor the application's workers. */
     interface Pool extends Executor {

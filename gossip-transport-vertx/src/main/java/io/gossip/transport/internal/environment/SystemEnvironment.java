@@ -10,8 +10,11 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The real machine. It holds no state of a member, so all Vert.x instances share it. */
 final class SystemEnvironment implements Environment {
@@ -55,6 +58,11 @@ final class SystemEnvironment implements Environment {
     @Override
     public Disk disk() {
         return SystemDisk.OWNER_ONLY;
+    }
+
+    @Override
+    public Runnable onExit(Supplier<CompletableFuture<Void>> task, Duration limit) {
+        return ExitHook.install(task, limit);
     }
 
     @Override

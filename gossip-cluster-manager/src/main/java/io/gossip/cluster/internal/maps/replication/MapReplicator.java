@@ -76,6 +76,7 @@ public final class MapReplicator {
     private long lastImportSequence;
     private boolean isReady;
     private boolean isLeaving;
+    private long leavingSequence;
     private boolean wasOfferedEntries;
     private boolean hasFullCopy;
     private boolean isFlushScheduled;
@@ -597,6 +598,8 @@ public final class MapReplicator {
     /** Records that this member leaves, so that it confirms no further handover. */
     public void markLeaving() {
         isLeaving = true;
+        leavingSequence = lastWriteSequence;
+        status.links().forEach(ReplicationProtocolHandler::resetHandover);
     }
 
     /** Closes all connections and fails the pending writes. */
@@ -665,5 +668,11 @@ public final class MapReplicator {
         }
         status.links().forEach(ReplicationProtocolHandler::requestHandover);
         return status.heirs(lastWriteSequence);
+    }
+
+    /** Like {@link #handOver}, but ignores the writes since {@link #markLeaving}, which may never cease. */
+    public List<NodeIdentity> handOverEarlierWrites() {
+        status.links().forEach(ReplicationProtocolHandler::requestHandover);
+        return status.heirs(leavingSequence);
     }
 }

@@ -377,6 +377,12 @@ final class ReplicationProtocolHandler {
         }
     }
 
+    /** Discards the confirmation, which does not cover the entries that other members have sent since. */
+    void resetHandover() {
+        hasRequestedHandover = false;
+        isHandedOver = false;
+    }
+
     /**
      * {@return whether the peer has confirmed the handover, is ready and stays} A leaving member of release 0.3 confirms
      * too, but its own request precedes the confirmation.

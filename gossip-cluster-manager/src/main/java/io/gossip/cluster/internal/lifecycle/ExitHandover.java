@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.lifecycle;
+
+import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
+import io.gossip.cluster.internal.status.ControlKeyWriter;
+import io.gossip.common.internal.lifecycle.Draining;
+import io.gossip.common.internal.lifecycle.Patience;
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
+
+/**
+ * Hands over the Raft vote and the map entries when the process exits. Shutdown hooks run concurrently, and those of the application
+ * may still need the cluster. So the member only <i>drains</i>: it closes nothing, keeps its locks, consumers and singletons, and
+ * accepts writes. An ordinary close may begin at any time, and has a time limit of its own.
+ *
+ * <p>The member first tells the others that it is nobody's heir, so that members that all exit do not wait for each other. The
+ * handovers use the messages of a close, which earlier releases understand.
+ *
+ * <p><b>Threads:</b> every step runs on the node's event loop, because {@code System.exit} may block any of the application's.
+ */
+public final class ExitHandover {
+    /** In real time. It matters only if the node's event loop hangs. */
+    private static final Duration LIMIT =
+            Duration.ofMillis(Patience.TIMEOUT_MILLIS).plusSeconds(5);
+
+    private static final Duration ACKNOWLEDGEMENT_TIMEOUT = Duration.ofSeconds(1);
+
+    private final Thread nodeThread = Thread.currentThread();
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final Context context;
+    private final GossipNode node;
+    private final MapReplicationRuntime maps;
+    private final ControlKeyWriter keys;
+    private final ClusterManagerStatusRecorder statusRecorder;
+
+    ExitHandover(
+            Context context,
+            GossipNode node,
+            MapReplicationRuntime maps,
+            ControlKeyWriter keys,
+            ClusterManagerStatusRecorder statusRecorder) {
+        this.context = context;
+        this.node = node;
+        this.maps = maps;
+        this.keys = keys;
+        this.statusRecorder = statusRecorder;
+    }
+
+    /** Installs the hook until the node ends, and attaches this object to the node. */
+    void install() {
+        NodeInternals.of(node).attach(ExitHandover.class, this);
+        Runnable remove = Environment.of(context.owner())
+                .onExit(
+                        () -> nodeThread.equals(Thread.currentThread())
+                                ? CompletableFuture.completedFuture(null)
+                                : run(),
+                        LIMIT);
+        node.termination().onComplete(ended -> {
+            remove.run();
+            done.complete(null);
+        });
+    }
+
+    /** Begins to drain, from any thread; {@return completes when the process may end} The handovers log their failures. */
+    public CompletableFuture<Void> run() {
+        try {
+            context.runOnContext(now -> node.withState(this::announce)
+                    .compose(known -> known)
+                    .transform(known -> handOver())
+                    .onComplete(ended -> done.complete(null)));
+        } catch (RejectedExecutionException closed) {
+            done.complete(null);
+        }
+        return done;
+    }
+
+    private Future<Set<NodeIdentity>> announce(ClusterAccess access) {
+        Set<NodeIdentity> peers = maps.others().stream()
+                .filter(GossipedReplicationPeerInfo::isPresent)
+                .map(GossipedReplicationPeerInfo::identity)
+                .collect(Collectors.toSet());
+        return node.awaitKnown(keys.set(access, Draining.KEY, Optional.of("")), peers, ACKNOWLEDGEMENT_TIMEOUT);
+    }
+
+    private Future<Void> handOver() {
+        return Future.join(
+                        NodeInternals.of(node)
+                                .extension(Draining.class)
+                                .map(Draining::handOverVote)
+                                .orElseGet(Future::succeededFuture),
+                        LeaveMapHandoverBarrier.await(
+                                context,
+                                node,
+                                maps,
+                                statusRecorder,
+                                maps.replica().runningMillis(),
+                                false))
+                .mapEmpty();
+    }
+}

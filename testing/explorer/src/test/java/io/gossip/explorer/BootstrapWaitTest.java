@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.junit.internal.simulation.Member;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.Counter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first of three members uses consistent data as it starts. */
+class BootstrapWaitTest {
+    private static Future<Long> startFirst(Fleet fleet, String defaults) {
+        fleet.options.setDefaults(defaults);
+        Member first = fleet.launch(fleet.newHost("data"));
+        fleet.data.add(first);
+        fleet.simulation.await(first.ready());
+        return first.call(vertx -> vertx.sharedData().getCounter("invoice").compose(Counter::incrementAndGet));
+    }
+
+    @Test
+    void anOperationWaitsForTheOtherMembers() {
+        Fleet.run(1, fleet -> {
+            Future<Long> operation = startFirst(fleet, "0.6");
+            fleet.simulation.sleep(ofSeconds(40));
+
+            fleet.start(2, 0);
+
+            assertThat(fleet.simulation.await(operation)).isOne();
+            assertThat(fleet.simulation.timeline().toString()).containsOnlyOnce("(bootstrap-wait)");
+            fleet.data.subList(1, 3).forEach(Member::kill);
+            Future<Long> withoutQuorum = fleet.data
+                    .get(0)
+                    .call(vertx -> vertx.sharedData().getCounter("invoice").compose(Counter::incrementAndGet));
+            assertThat(fleet.simulation.runUntil(withoutQuorum::failed, ofSeconds(6)))
+                    .isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({", 5", "0.6, 125"})
+    void theWaitIsBounded(String defaults, int seconds) {
+        Fleet.run(1, fleet -> {
+            Future<Long> operation = startFirst(fleet, defaults);
+
+            assertThat(fleet.simulation.runUntil(operation::isComplete, ofSeconds(seconds - 1)))
+                    .isFalse();
+            assertThat(fleet.simulation.runUntil(operation::failed, ofSeconds(2)))
+                    .isTrue();
+        });
+    }
+
+    @Test
+    void aStopEndsTheWait() {
+        Fleet.run(1, fleet -> {
+            Future<Long> operation = startFirst(fleet, "0.6");
+            fleet.simulation.sleep(ofSeconds(10));
+
+            fleet.data.get(0).stop();
+
+            assertThat(fleet.simulation.runUntil(operation::failed, ofSeconds(1)))
+                    .isTrue();
+        });
+    }
+}
