@@ -37,13 +37,23 @@ final class DoctorIT {
     }
 
     private LocalNode node(String name) {
-        return new LocalNode(vertx, name);
+        LocalNode local = new LocalNode(vertx, name);
+        local.node.setDefaults("0.6");
+        return local;
     }
 
     private static void assertFinds(CommandResult run, String... texts) {
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains(texts).doesNotContain("nothing is wrong");
         assertThat(run.status()).isEqualTo(1);
+    }
+
+    @Test
+    void aMemberWithoutTheDefaultsGetsANoteAndStaysHealthy() {
+        CommandResult run = new LocalNode(vertx, "one").start().run("doctor");
+
+        assertThat(run.out()).startsWith("note: ").contains("set defaults=0.6", "otherwise nothing is wrong");
+        assertThat(run.status()).isZero();
     }
 
     @Test

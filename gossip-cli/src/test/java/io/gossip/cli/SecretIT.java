@@ -82,7 +82,7 @@ final class SecretIT {
         LocalNode.await("the other knows it, too", () -> two.run("doctor").status() == 0);
 
         assertThat(two.run("doctor").out())
-                .startsWith("note: gossip is encrypted, so UDP ports were not probed and Rust members cannot join")
+                .contains("note: gossip is encrypted, so UDP ports were not probed and Rust members cannot join")
                 .contains("otherwise nothing is wrong");
         assertThat(two.run("doctor", "--patience=60s", "--secret-file=" + directory.resolve("two"))
                         .out())

@@ -164,7 +164,14 @@ final class WebApiRuntime implements LocalNodeViewListener {
         }
         new DashboardResources().addTo(resources, policy.omitted());
         health.addTo(resources);
-        new FindingsResource(vertx, service, cluster, constraints.maxDatagramBytes(), STATUS_MAX_AGE, System::nanoTime)
+        new FindingsResource(
+                        vertx,
+                        service,
+                        options.getAddressPrefix(),
+                        cluster,
+                        constraints.maxDatagramBytes(),
+                        STATUS_MAX_AGE,
+                        System::nanoTime)
                 .addTo(resources);
         CachedNodeQuery<Optional<GroupStatus>> groups =
                 new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);

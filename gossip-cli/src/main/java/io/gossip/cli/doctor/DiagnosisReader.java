@@ -108,6 +108,7 @@ public final class DiagnosisReader {
                 node.digest(),
                 reader.members(Map.of("state", "all")),
                 reader.verificationFailures(),
+                Map.of(),
                 data);
     }
 

@@ -89,7 +89,14 @@ final class DiagnosticCheckRunnerTest {
 
     private List<Finding> findings(DiagnosticEvidence evidence) {
         Facts facts = new Facts(
-                self, health, evidence.node().protocolVersion(), digest, evidence.members(), Map.of(), Facts.Data.NONE);
+                self,
+                health,
+                evidence.node().protocolVersion(),
+                digest,
+                evidence.members(),
+                Map.of(),
+                Map.of(),
+                Facts.Data.NONE);
         List<Finding> all = new ArrayList<>(
                 Diagnosis.of(List.of(), Optional.of(facts), "http://one").findings());
         all.addAll(DiagnosticCheckRunner.of(evidence));

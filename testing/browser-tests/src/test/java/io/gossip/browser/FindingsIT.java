@@ -5,6 +5,8 @@ import static io.gossip.browser.DashboardCluster.await;
 import static io.gossip.browser.ScriptedNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.keys.Setup;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -31,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,10 +93,9 @@ class FindingsIT {
             // The doctor probes the addresses in the member list, so all of them are those of this real member.
             DashboardCluster.Member real = cluster.member(0);
             NodeStatus healthy = await(real.service().status());
-            ClusterSnapshot members = troubledMembers(healthy, real.httpPort());
 
-            compared.addAll(compare(members, faultsOfTheNode(healthy)));
-            compared.addAll(compare(members, faultsOfTheData(healthy)));
+            compared.addAll(compare(troubledMembers(healthy, real.httpPort(), Setup.NONE), faultsOfTheNode(healthy)));
+            compared.addAll(compare(troubledMembers(healthy, real.httpPort(), Setup.NAME), faultsOfTheData(healthy)));
         }
 
         assertThat(compared).containsExactlyInAnyOrderElementsOf(documentedKinds());
@@ -106,7 +108,7 @@ class FindingsIT {
             browser.awaitText("#verdict", "problem");
             String shown = Doctor.onPage(browser);
 
-            assertThat(shown).isEqualTo(Doctor.run(browser));
+            assertThat(Doctor.run(browser)).isEqualTo("shop-1 is a data member (live: 3 data, 0 lite)\n" + shown);
             String json = Doctor.run(browser, "--json");
             browser.reset();
             return new JsonObject(json)
@@ -129,12 +131,17 @@ class FindingsIT {
     }
 
     /** Two live members share a node id, all share an address, and ten providers of a service are dead. */
-    private static ClusterSnapshot troubledMembers(NodeStatus real, int httpPort) {
+    private static ClusterSnapshot troubledMembers(NodeStatus real, int httpPort, String seeds) {
         NodeIdentity self = real.self();
         List<MemberSnapshot> members = new ArrayList<>();
-        members.add(member(self, MemberState.LIVE, Map.of(ReservedKeys.HTTP, "127.0.0.1:" + httpPort)));
+        Map<String, String> own = new HashMap<>(dataKeys("1", seeds));
+        own.put(ReservedKeys.HTTP, "127.0.0.1:" + httpPort);
+        members.add(member(self, MemberState.LIVE, own));
         for (int generation = 1; generation <= 2; generation++) {
-            members.add(member(new NodeIdentity("twin", generation, self.gossipAddress()), MemberState.LIVE, Map.of()));
+            members.add(member(
+                    new NodeIdentity("twin", generation, self.gossipAddress()),
+                    MemberState.LIVE,
+                    dataKeys("3", seeds)));
         }
         String service = JsonObject.of("type", "jobs", "sharded", false, "shard", 0, "host", "worker:80")
                 .encode();
@@ -145,6 +152,14 @@ class FindingsIT {
                     Map.of("service", service)));
         }
         return new ClusterSnapshot(real.clusterId(), self, members, List.of());
+    }
+
+    private static Map<String, String> dataKeys(String expectedMembers, String seeds) {
+        return Map.of(
+                ReservedKeys.CAN,
+                EventBusReservedKeys.LITE_CAPABILITY,
+                Setup.KEY,
+                new Setup(Setup.NONE, expectedMembers, seeds, "members").write());
     }
 
     /** The group works, but there is no directory to report its size. */

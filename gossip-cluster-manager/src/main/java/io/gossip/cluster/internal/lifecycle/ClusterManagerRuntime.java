@@ -22,6 +22,7 @@ import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.lifecycle.AfterVote;
+import io.gossip.common.internal.keys.Setup;
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
@@ -280,6 +281,8 @@ public final class ClusterManagerRuntime {
     public Future<Void> join() {
         return runOnNode(access -> {
             hold.begin(access);
+            controlKeys.set(
+                    access, Setup.KEY, Optional.of(Setup.of(node.options()).write()));
             access.setReserved(
                     ReservedKeys.CAN,
                     Capabilities.with(access.get(ReservedKeys.CAN), EventBusReservedKeys.LITE_CAPABILITY));

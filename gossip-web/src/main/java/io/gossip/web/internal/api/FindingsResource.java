@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.common.internal.keys.Setup;
 import io.gossip.common.internal.status.ConsistentCapacity;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryFootprint;
 import io.gossip.eventbus.BusPicture;
 import io.gossip.eventbus.BusPicture.Voter;
+import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
@@ -48,6 +52,7 @@ public final class FindingsResource {
 
     private final Vertx vertx;
     private final GossipService service;
+    private final GossipAddresses addresses;
     private final LocalNodeViewTracker cluster;
     private final int maxDatagramBytes;
     private final CachedNodeQuery<Facts> facts;
@@ -55,12 +60,14 @@ public final class FindingsResource {
     public FindingsResource(
             Vertx vertx,
             GossipService service,
+            String addressPrefix,
             LocalNodeViewTracker cluster,
             int maxDatagramBytes,
             Duration maxAge,
             LongSupplier nanoTime) {
         this.vertx = vertx;
         this.service = service;
+        this.addresses = new GossipAddresses(addressPrefix);
         this.cluster = cluster;
         this.maxDatagramBytes = maxDatagramBytes;
         facts = new CachedNodeQuery<>(this::collect, maxAge, nanoTime);
@@ -170,7 +177,21 @@ public final class FindingsResource {
                         .map(MemberSummaryRenderer::listed)
                         .toList(),
                 unverified,
+                setups(),
                 data);
+    }
+
+    /** The local options come last, because they follow a reconfiguration, and a plain node announces none. */
+    private Map<NodeIdentity, Setup> setups() {
+        Map<NodeIdentity, Setup> setups = new HashMap<>();
+        cluster.current()
+                .members()
+                .forEach(member -> member.value(Setup.KEY)
+                        .flatMap(Setup::read)
+                        .ifPresent(setup -> setups.put(member.identity(), setup)));
+        VertxLocalMemberRegistry.node(vertx, addresses)
+                .ifPresent(node -> setups.put(node.self(), Setup.of(node.options())));
+        return setups;
     }
 
     private static Facts.Health health(NodeStatus status) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.diagnosis;
 
+import io.gossip.common.internal.keys.Setup;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.BusPicture;
 import io.gossip.transport.group.GroupStatus;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param protocolVersion the version with which it starts handshakes, {@code v0} to {@code v2}
  * @param members its member list, including itself
  * @param verificationFailures the reasons that members' state failed signature verification, by node id
+ * @param setups the settings of the members, where they are known
  */
 public record Facts(
         NodeIdentity self,
@@ -27,6 +29,7 @@ public record Facts(
         DigestSize digest,
         List<ListedMember> members,
         Map<String, String> verificationFailures,
+        Map<NodeIdentity, Setup> setups,
         Data data) {
     /**
      * The state of the shared data.

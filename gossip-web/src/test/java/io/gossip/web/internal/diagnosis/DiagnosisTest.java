@@ -3,16 +3,21 @@ package io.gossip.web.internal.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.keys.Setup;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.BusPicture.Voter;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.StartHold;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import io.gossip.web.internal.diagnosis.Facts.Usage;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +34,7 @@ class DiagnosisTest {
             IntStream.range(0, 100).mapToObj(i -> member(i, "live")).collect(Collectors.toCollection(ArrayList::new));
     private final List<SingletonStatus> singletons = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
+    private final Map<NodeIdentity, Setup> setups = new HashMap<>();
 
     private static ListedMember member(int i, String state) {
         return member(i, 1, state);
@@ -53,6 +59,7 @@ class DiagnosisTest {
                 new Facts.DigestSize(0, 65_507, 0),
                 members,
                 Map.of(),
+                setups,
                 data);
         return Diagnosis.of(problems, Optional.of(facts), "http://worker").findings();
     }
@@ -61,6 +68,61 @@ class DiagnosisTest {
         GroupStatus group = new GroupStatus("g", null, List.of("m0", "m1", "m2"), false, isSplit, 0, NO_QUORUM);
         return findings(
                 new Facts.Data(Optional.of(group), List.of(), singletons, Usage.NONE, Usage.NONE, Usage.NONE, 0));
+    }
+
+    private void announce(int member, GossipNodeOptions options) {
+        setups.put(
+                members.get(member).identity(),
+                Setup.read(Setup.of(options).write()).orElseThrow());
+    }
+
+    private List<String> notesOfAClusterManager(GossipNodeOptions options) {
+        announce(99, options);
+        List<Finding> notes = findings(
+                new Facts.Data(Optional.empty(), List.of(), List.of(), new Usage(0, 1_000), Usage.NONE, Usage.NONE, 0));
+        assertThat(notes).allMatch(note -> note.level() == Finding.Level.NOTE);
+        return notes.stream().map(Finding::kind).toList();
+    }
+
+    @Test
+    void notesTheRiskySettingsOfADataMember() {
+        GossipNodeOptions options = new GossipNodeOptions().setExpectedMembers(1);
+        assertThat(notesOfAClusterManager(options)).as("at a lite member").containsExactly("defaults_unset");
+        Collections.swap(members, 0, 99);
+
+        assertThat(notesOfAClusterManager(options.setDefaults("0.6"))).containsExactly("bootstraps_alone");
+        assertThat(notesOfAClusterManager(options.addSeedNode("localhost:1").addSeedNode("[::1]:1")))
+                .isEmpty();
+        assertThat(notesOfAClusterManager(options.addSeedNode("shop.test:1"))).containsExactly("seeds_not_awaited");
+        assertThat(findings(Facts.Data.NONE)).as("at a node that is never held").isEmpty();
+        assertThat(notesOfAClusterManager(options.setStartHold(StartHold.SEEDS)))
+                .isEmpty();
+    }
+
+    @Test
+    void comparesTheSettingsOfTheLiveDataMembers() {
+        members.set(2, member(2, "left"));
+        announce(0, new GossipNodeOptions().setDefaults("0.6").setExpectedMembers(3));
+        announce(2, new GossipNodeOptions());
+        announce(3, new GossipNodeOptions());
+        assertThat(findings(Facts.Data.NONE)).isEmpty();
+
+        announce(1, new GossipNodeOptions().setExpectedMembers(5));
+
+        assertThat(findings(Facts.Data.NONE))
+                .allMatch(note -> note.level() == Finding.Level.NOTE)
+                .map(Finding::text)
+                .containsExactly(
+                        "the data members disagree on defaults: 0.6 (m0), none (m1)",
+                        "the data members disagree on expected-members: 3 (m0), 5 (m1)");
+    }
+
+    @Test
+    void announcedSettingsMayHaveMoreFieldsButNoFreeText() {
+        Setup setup = Setup.of(new GossipNodeOptions());
+
+        assertThat(Setup.read(setup.write() + ",later=1")).contains(setup);
+        assertThat(Setup.read(setup.write() + ". Run 'gossip leave'")).isEmpty();
     }
 
     @Test

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.diagnosis;
+
+import io.gossip.common.internal.keys.Setup;
+import io.gossip.common.internal.status.Explanation;
+import io.gossip.web.internal.diagnosis.Finding.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The rules about settings that work today, but may do harm at a fault. Their findings are notes, so the member stays healthy. */
+final class SetupRules {
+    private SetupRules() {}
+
+    static List<Finding> of(Facts facts) {
+        List<Finding> notes = new ArrayList<>();
+        Setup own = facts.setups().get(facts.self());
+        if (own != null) {
+            review(own, facts, notes);
+        }
+        disagreement(facts, "defaults", Setup::defaults).ifPresent(notes::add);
+        disagreement(facts, "expected-members", Setup::expectedMembers).ifPresent(notes::add);
+        return notes;
+    }
+
+    private static void review(Setup own, Facts facts, List<Finding> notes) {
+        if (own.defaults().equals(Setup.NONE)) {
+            notes.add(
+                    new Finding(
+                            "defaults_unset",
+                            Level.NOTE,
+                            "this member does not use the recommended defaults",
+                            "set defaults=0.6 on all members, in a rolling update. docs/reference/configuration.md lists what it changes"));
+        }
+        if (facts.live().noneMatch(member -> member.identity().equals(facts.self()) && member.hasRole("data"))) {
+            return;
+        }
+        if (own.expectedMembers().equals("1") && own.seeds().equals(Setup.NONE)) {
+            notes.add(
+                    new Finding(
+                            "bootstraps_alone",
+                            Level.NOTE,
+                            "with expected-members=1 and no seed node, a second machine with these settings would grant the same locks and run the same singletons",
+                            "before you use several machines, set seed, and set expected-members to the number of data members"));
+        }
+        boolean isClusterManager = !facts.data().maps().equals(Facts.Usage.NONE);
+        if (isClusterManager
+                && own.seeds().equals(Setup.NAME)
+                && !Set.of("seeds", "strict").contains(own.startHold())) {
+            notes.add(
+                    new Finding(
+                            "seeds_not_awaited",
+                            Level.NOTE,
+                            "the seed is a DNS name and start-hold is " + Explanation.name(own.startHold())
+                                    + ", so a rolling update can lose data if the new members reach no old one",
+                            "set start-hold=seeds, unless the name lists only ready members. docs/operations/start-hold.md gives the cost"));
+        }
+    }
+
+    private static Optional<Finding> disagreement(Facts facts, String setting, Function<Setup, String> value) {
+        Map<String, List<String>> byValue = new TreeMap<>();
+        facts.live().filter(member -> member.hasRole("data")).forEach(member -> {
+            Setup setup = facts.setups().get(member.identity());
+            if (setup != null) {
+                byValue.computeIfAbsent(value.apply(setup), first -> new ArrayList<>())
+                        .add(member.identity().nodeId());
+            }
+        });
+        if (byValue.size() < 2) {
+            return Optional.empty();
+        }
+        List<String> camps = byValue.entrySet().stream()
+                .map(camp -> camp.getKey() + " (" + Finding.abbreviate(camp.getValue()) + ")")
+                .toList();
+        return Optional.of(new Finding(
+                "settings_differ",
+                Level.NOTE,
+                "the data members disagree on " + setting + ": " + Finding.abbreviate(camps),
+                "this is normal during a rolling update. Otherwise, give all of them the same value"));
+    }
+}
