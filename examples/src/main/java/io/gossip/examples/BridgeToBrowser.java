@@ -47,8 +47,9 @@ public final class BridgeToBrowser extends VerticleBase {
      *     {@code GOSSIP_CLUSTER_ID} to the id of its cluster
      */
     public static void main(String[] args) {
-        GossipOptions options =
-                new GossipOptions().setNode(GossipNodeOptions.ofProcess()).setJsonPublications(true);
+        GossipOptions options = new GossipOptions()
+                .setNode(GossipNodeOptions.ofProcess().setDefaults("0.6"))
+                .setJsonPublications(true);
         options.getNode().setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");
         if (args.length > 1) {
             options.getNode().addSeedNode(args[1]);

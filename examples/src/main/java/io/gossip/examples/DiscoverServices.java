@@ -31,7 +31,8 @@ public final class DiscoverServices {
      * @param args the gossip address and, for a provider, a seed node
      */
     public static void main(String[] args) {
-        GossipOptions options = new GossipOptions().setNode(GossipNodeOptions.ofProcess());
+        GossipOptions options =
+                new GossipOptions().setNode(GossipNodeOptions.ofProcess().setDefaults("0.6"));
         options.getNode()
                 .setClusterId("discover-services")
                 .setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");

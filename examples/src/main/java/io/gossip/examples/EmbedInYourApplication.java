@@ -27,7 +27,7 @@ public final class EmbedInYourApplication {
     public static void main(String[] args) {
         int port = args.length > 0 ? Integer.parseInt(args[0]) : 10_000;
         GossipOptions options = new GossipOptions()
-                .setNode(GossipNodeOptions.ofProcess()) // such as GOSSIP_SEED
+                .setNode(GossipNodeOptions.ofProcess().setDefaults("0.6")) // such as GOSSIP_SEED
                 .setInitialKeyValues(Map.of("release", "1.4.2"))
                 .setService(new ServiceOffer("searcher", 1, "127.0.0.1:8080"));
         options.getNode().setClusterId("shop").setListenAddress("127.0.0.1:" + port);

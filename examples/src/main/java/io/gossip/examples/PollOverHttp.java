@@ -47,7 +47,8 @@ public final class PollOverHttp {
     public static void main(String[] args) throws InterruptedException {
         String address = args.length > 0 ? args[0] : "127.0.0.1:10000";
         URI parts = URI.create("http://" + address);
-        GossipOptions options = new GossipOptions().setNode(GossipNodeOptions.ofProcess());
+        GossipOptions options =
+                new GossipOptions().setNode(GossipNodeOptions.ofProcess().setDefaults("0.6"));
         options.getNode().setListenAddress(address);
         if (args.length > 1) {
             options.getNode().addSeedNode(args[1]);

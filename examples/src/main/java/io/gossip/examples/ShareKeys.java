@@ -50,7 +50,11 @@ public final class ShareKeys {
 
     private static GossipOptions member(String name) {
         GossipOptions options = new GossipOptions().setAddressPrefix(name);
-        options.getNode().setClusterId(CLUSTER_ID).setNodeId(name).setListenAddress("127.0.0.1:0");
+        options.getNode()
+                .setDefaults("0.6")
+                .setClusterId(CLUSTER_ID)
+                .setNodeId(name)
+                .setListenAddress("127.0.0.1:0");
         return options;
     }
 }

@@ -84,7 +84,8 @@ final class DemoCluster {
     }
 
     private MemberLibraryOptions settings(int index) {
-        GossipNodeOptions node = new GossipNodeOptions().setListenAddress(address(firstGossipPort + index));
+        GossipNodeOptions node =
+                new GossipNodeOptions().setDefaults("0.6").setListenAddress(address(firstGossipPort + index));
         if (index > 0) {
             node.addSeedNode(address(firstGossipPort));
         }
