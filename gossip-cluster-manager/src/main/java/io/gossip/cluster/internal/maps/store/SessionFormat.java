@@ -7,10 +7,14 @@ import io.gossip.cluster.internal.maps.store.SessionValue.Attribute;
 import io.gossip.cluster.internal.maps.store.SessionValue.Header;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.serialization.SessionSerialization;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,9 @@ public final class SessionFormat {
     private static final int HEADER_BYTES = 2 * Integer.BYTES + 2 * Long.BYTES;
     private static final int INDEX_HEADER_BYTES = 2 * Integer.BYTES + 2 * Long.BYTES;
     private static final int INDEX_ROW_BYTES = 2 * Long.BYTES + Integer.BYTES;
+    private static final int NO_INDEX = -1;
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private SessionFormat() {}
 
@@ -75,25 +82,15 @@ public final class SessionFormat {
 
     /** {@return the session, which shares the array; null for anything but a well-formed session with an index} */
     public static @Nullable SessionValue decode(byte @Nullable [] bytes) {
-        if (bytes == null || !isSession(bytes)) {
+        int indexAt = indexAt(bytes);
+        if (bytes == null || indexAt == NO_INDEX) {
             return null;
         }
         try {
             ByteBuffer in = ByteBuffer.wrap(bytes);
             Header header = readHeader(in);
-            int count = in.getInt();
-            if (!in.hasRemaining()) {
-                return null;
-            }
-            ByteBuffer name = field(in);
-            if (count == 1 || in.get() != TYPE_BYTES) {
-                return null;
-            }
-            ByteBuffer index = field(in);
-            boolean isIndex = (count == 0 || name.equals(field(in.duplicate()))) && index.getInt() == MAGIC;
-            return isIndex
-                    ? new SessionValue(header, index.getInt(), index.getLong(), index.getLong(), attributes(index, in))
-                    : null;
+            ByteBuffer index = field(in.position(indexAt)).position(Integer.BYTES);
+            return new SessionValue(header, index.getInt(), index.getLong(), index.getLong(), attributes(index, in));
         } catch (BufferUnderflowException | IndexOutOfBoundsException malformed) {
             return null;
         }
@@ -126,11 +123,97 @@ public final class SessionFormat {
 
     /** {@return the join of two values; null if the winner stands as it is, as it does for all values but sessions} */
     static byte @Nullable [] join(byte @Nullable [] winner, byte @Nullable [] loser) {
-        SessionValue first = loser == null ? null : decode(winner);
+        SessionValue first = winner == null || loser == null || stands(winner, loser) ? null : decode(winner);
         SessionValue second = first == null ? null : decode(loser);
         SessionValue joined = first == null || second == null ? null : first.join(second);
         byte[] bytes = joined == null ? null : encode(joined);
         return bytes == null || bytes.length > MapKeyValueSerializer.MAX_ENCODED_BYTES ? null : bytes;
+    }
+
+    /**
+     * {@return true if the loser adds nothing; false if that takes a join to tell} Every replica asks this for every write,
+     * so the usual one, which keeps the names of the attributes, is compared in place.
+     */
+    private static boolean stands(byte[] winner, byte[] loser) {
+        int own = indexAt(winner);
+        int other = own == NO_INDEX ? NO_INDEX : indexAt(loser);
+        if (other == NO_INDEX) {
+            return true;
+        }
+        int shift = other - own;
+        int end = endOf(winner, own);
+        int row = own + Integer.BYTES + INDEX_HEADER_BYTES;
+        int floor = row - Long.BYTES;
+        int clock = floor - Long.BYTES;
+        if (endOf(loser, other) != end + shift
+                || longAt(winner, clock) < longAt(loser, clock + shift)
+                || longAt(winner, floor) < longAt(loser, floor + shift)) {
+            return false;
+        }
+        try {
+            for (int ownForm = end, otherForm = end + shift; row < end; ) {
+                int rowEnd = row + INDEX_ROW_BYTES;
+                int ownLength = intAt(winner, rowEnd - Integer.BYTES);
+                int otherLength = intAt(loser, rowEnd + shift - Integer.BYTES);
+                int next = ownLength == 0 ? endOf(winner, rowEnd) : rowEnd;
+                boolean isKept = ownLength != 0 && otherLength != 0 && longAt(winner, row) > longAt(loser, row + shift)
+                        ? equal(winner, ownForm, loser, otherForm, endOf(winner, ownForm) - ownForm)
+                        : equal(winner, row, loser, row + shift, next - row)
+                                && equal(winner, ownForm, loser, otherForm, ownLength);
+                if (!isKept) {
+                    return false;
+                }
+                row = next;
+                ownForm += ownLength;
+                otherForm += otherLength;
+            }
+            return true;
+        } catch (IndexOutOfBoundsException | IllegalArgumentException outOfStep) {
+            return false;
+        }
+    }
+
+    /** {@return the position of the index's length, or {@link #NO_INDEX}} */
+    private static int indexAt(byte @Nullable [] bytes) {
+        if (bytes == null || !isSession(bytes)) {
+            return NO_INDEX;
+        }
+        try {
+            int name = endOf(bytes, PREFIX.length) + HEADER_BYTES;
+            int count = intAt(bytes, name - Integer.BYTES);
+            if (name == bytes.length || count == 1) {
+                return NO_INDEX;
+            }
+            int type = endOf(bytes, name);
+            int index = type + 1;
+            if (bytes[type] != TYPE_BYTES
+                    || intAt(bytes, index) < INDEX_HEADER_BYTES
+                    || intAt(bytes, index + Integer.BYTES) != MAGIC) {
+                return NO_INDEX;
+            }
+            int forms = endOf(bytes, index);
+            return count == 0 || equal(bytes, name, bytes, forms, type - name) ? index : NO_INDEX;
+        } catch (IndexOutOfBoundsException malformed) {
+            return NO_INDEX;
+        }
+    }
+
+    /** {@return the position after a field that begins with its length} */
+    private static int endOf(byte[] bytes, int field) {
+        int length = intAt(bytes, field);
+        return Objects.checkFromIndexSize(field + Integer.BYTES, length, bytes.length) + length;
+    }
+
+    private static boolean equal(byte[] one, int from, byte[] other, int otherFrom, int length) {
+        return Arrays.equals(one, from, from + length, other, otherFrom, otherFrom + length);
+    }
+
+    private static int intAt(byte[] bytes, int position) {
+        return (int) INT.get(bytes, position);
+    }
+
+    private static long longAt(byte[] bytes, int position) {
+        return (long) LONG.get(bytes, position);
     }
 
     private static boolean isSession(byte[] bytes) {

@@ -9,6 +9,7 @@ import io.gossip.cluster.internal.maps.store.SessionValue.Change;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.vertx.ext.web.Session;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +71,29 @@ class SessionValueTest {
             assertThat(SessionFormat.decode(Arrays.copyOf(valid, length))).isNull();
         }
         SplittableRandom random = new SplittableRandom(1);
-        for (int i = 0; i < 5_000; i++) {
+        for (int i = 0; i < 10_000; i++) {
             byte[] damaged = valid.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
-            byte[] joined = SessionFormat.join(valid, damaged);
+            byte[] joined = i % 2 == 0 ? SessionFormat.join(valid, damaged) : SessionFormat.join(damaged, valid);
             assertThat(joined == null || SessionFormat.decode(joined) != null).isTrue();
+        }
+    }
+
+    @Test
+    void joiningTheBytesGivesTheJoinOfTheValues() {
+        SplittableRandom random = new SplittableRandom(1);
+        List<SessionValue> values = new ArrayList<>(List.of(TWO));
+        while (values.size() < 120) {
+            String name = List.of("a", "b", "c", "d", "a long name").get(random.nextInt(5));
+            ByteBuffer form = random.nextInt(3) == 0 ? null : form(name, Integer.toString(8 + random.nextInt(3)));
+            List<Change> changes = random.nextInt(8) == 0 ? List.of() : List.of(new Change(name, null, form));
+            values.add(values.get(random.nextInt(values.size())).with("id", changes, random.nextInt(2)));
+        }
+        for (SessionValue winner : values) {
+            for (SessionValue loser : values) {
+                byte[] joined = SessionFormat.join(SessionFormat.encode(winner), SessionFormat.encode(loser));
+                assertThat(SessionFormat.decode(joined)).isEqualTo(winner.join(loser));
+            }
         }
     }
 
