@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The suite that vertx-web runs on each of its session stores, with a {@link GossipSessionStore} in a cluster of two. It needs the
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.Test;
  * <p>{@link GossipSessionHandlerIT} has four more tests, which are about the generic store. {@code testRetryTimeout} demands its long
  * retry, {@code testClusteredSession} and {@code testDelayedLookupWithRequestUpgrade} create it themselves, and
  * {@code testSessionSerializationNullPrincipal} tests its session class.
+ *
+ * <p>The overridden tests allow a step 500 ms of real time, so only the long form runs them, which has the machine to itself.
  */
 public class SessionStoreSuiteIT extends SessionHandlerTestBase {
     private static final List<Vertx> members = new ArrayList<>();
@@ -41,6 +44,34 @@ public class SessionStoreSuiteIT extends SessionHandlerTestBase {
     void createStore() {
         store = GossipSessionStore.create(members.get(0));
         store.clear().await();
+    }
+
+    @Test
+    @Override
+    @EnabledIfSystemProperty(named = "gossip.sessions.long", matches = "true")
+    public void testSessionFields() throws Exception {
+        super.testSessionFields();
+    }
+
+    @Test
+    @Override
+    @EnabledIfSystemProperty(named = "gossip.sessions.long", matches = "true")
+    public void testSessionExpires() throws Exception {
+        super.testSessionExpires();
+    }
+
+    @Test
+    @Override
+    @EnabledIfSystemProperty(named = "gossip.sessions.long", matches = "true")
+    public void testDestroySession() throws Exception {
+        super.testDestroySession();
+    }
+
+    @Test
+    @Override
+    @EnabledIfSystemProperty(named = "gossip.sessions.long", matches = "true")
+    public void testLastAccessed2() throws Exception {
+        super.testLastAccessed2();
     }
 
     /** The requests of {@code testRetryTimeout}, without its demand that the last one takes 2.5 s. */
