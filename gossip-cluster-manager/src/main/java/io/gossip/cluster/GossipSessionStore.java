@@ -121,7 +121,7 @@ public final class GossipSessionStore implements SessionStore {
     }
 
     /**
-     * Stores the changes of a session that a store of this class has created or loaded. The future fails as a write to the map
+     * Stores the changes of a session that a store of this class and map has created or loaded. The future fails as a write to the map
      * does. It fails with {@link IllegalStateException} if a changed session has ended, or if a parallel request has given one of
      * the changed attributes another value.
      */

@@ -75,7 +75,7 @@ public final class ConsistentData implements GroupPart {
      * The size limit of one operation. A larger one could delay the heartbeats behind it until the voters appear to
      * have failed.
      */
-    private static final int MAX_CHARACTERS = 500_000;
+    static final int MAX_CHARACTERS = 500_000;
 
     /** Effectively infinite. Longer durations would overflow the timers. */
     private static final Duration MAX_DURATION = Duration.ofDays(36_500);

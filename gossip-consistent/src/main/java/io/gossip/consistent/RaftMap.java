@@ -63,12 +63,19 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implement
     @Override
     public Future<byte @Nullable []> compareAndExchange(
             String key, byte @Nullable [] expected, byte[] value, long ttlMillis) {
+        String text = MapKeyValueSerializer.toText(value);
+        long maxCharacters = (ConsistentData.MAX_CHARACTERS - name.length() - key.length()) / 2;
+        if (text.length() > maxCharacters) {
+            return Future.failedFuture(new IllegalArgumentException("The value is too large: it has " + text.length()
+                    + " characters when serialized, and the limit is " + maxCharacters
+                    + ", because each later write carries it twice. Store a smaller value"));
+        }
         Put command = new Put(
                 expected == null ? Condition.IF_ABSENT : Condition.IF_EQUAL,
                 name,
                 key,
                 expected == null ? null : MapKeyValueSerializer.toText(expected),
-                MapKeyValueSerializer.toText(value),
+                text,
                 ttlMillis);
         return data.submit(command, response -> response)
                 .<byte @Nullable []>map(response -> response.isApplied() ? expected : binary(response.previous()));

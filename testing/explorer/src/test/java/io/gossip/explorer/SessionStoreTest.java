@@ -371,6 +371,47 @@ class SessionStoreTest {
         });
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aLogoutAfterTheFlushNeedsNoFurtherOne(Kind kind) {
+        Shop.run(kind, shop -> {
+            String id = shop.logIn(HOUR);
+            shop.at(1, store -> store.get(id).compose(session -> store.put(session).andThen(flushed -> session.destroy())));
+            shop.sleep(100);
+
+            assertThat(shop.copies(id)).isEmpty();
+        });
+    }
+
+    /** An attribute without the constructor that a reader calls. */
+    public record Price(int cents) implements ClusterSerializable {
+        @Override
+        public void writeToBuffer(Buffer buffer) {}
+
+        @Override
+        public int readFromBuffer(int position, Buffer buffer) {
+            return position;
+        }
+    }
+
+    @Test
+    void aWriteThatCouldNotBeReadOrRenewedFails() {
+        Shop.run(CONSISTENT, shop -> {
+            String id = shop.logIn(HOUR);
+            for (Object value : List.of(new Price(1), new byte[250_000])) {
+                assertThat(shop.failureOf(shop.flush(0, shop.load(0, id).put("user", value))))
+                        .isInstanceOf(IllegalArgumentException.class);
+            }
+            Session session = shop.load(0, id);
+            assertThat(shop.failureOf(shop.member(0).call(vertx -> GossipSessionStore.create(vertx, "other").put(session))))
+                    .isInstanceOf(IllegalArgumentException.class);
+            shop.store(0, session.put("photo", new byte[180_000]));
+            shop.store(0, session.put("language", "en"));
+
+            assertEverywhere(shop, id, "user", "ada");
+        });
+    }
+
     /** An attribute whose class has changed incompatibly. */
     public static final class Unreadable implements ClusterSerializable {
         @Override

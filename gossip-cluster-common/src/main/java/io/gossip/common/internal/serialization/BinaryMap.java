@@ -9,7 +9,7 @@ public interface BinaryMap {
     /** {@return the value of a serialized key} */
     Future<byte @Nullable []> getBytes(String key);
 
-    /** Writes a value if the current one is the expected one, and returns the one that it found. */
+    /** Writes a value if the current one is the expected one, and returns the one that it found. It refuses a value that is too large to be exchanged again. */
     Future<byte @Nullable []> compareAndExchange(String key, byte @Nullable [] expected, byte[] value, long ttlMillis);
 
     /** Removes a value, and returns it. */

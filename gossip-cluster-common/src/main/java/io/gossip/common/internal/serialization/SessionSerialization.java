@@ -2,6 +2,8 @@
 package io.gossip.common.internal.serialization;
 
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.shareddata.ClusterSerializable;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,18 @@ public final class SessionSerialization {
                 "writing it as a session attribute threw " + SerializationCauseRedactor.describe(failure)
                         + ". Use a string, a boxed primitive, a byte[], or a ClusterSerializable such as JsonObject",
                 failure);
+    }
+
+    /** Throws {@link IllegalArgumentException} for an attribute that vertx-web cannot instantiate, which would hide its session. */
+    public static void checkReadable(Object value) {
+        if (value instanceof ClusterSerializable && !(value instanceof Buffer)) {
+            try {
+                value.getClass().getConstructor();
+            } catch (NoSuchMethodException missing) {
+                throw SerializationExceptionFactory.notWritable(
+                        value, "a session attribute needs a public constructor without parameters. Add one", null);
+            }
+        }
     }
 
     /** Runs the reader of a session, on a worker thread if that is large. An unreadable session is reported, and gives null. */

@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.sessions;
 
 import io.gossip.cluster.internal.maps.store.SessionValue;
 import io.gossip.cluster.internal.maps.store.SessionValue.Change;
+import io.gossip.common.internal.serialization.SessionSerialization;
 import io.vertx.core.shareddata.ClusterSerializable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -79,6 +80,7 @@ final class ChangeTracker {
         if (same != null && isUnchanged(name, same, form)) {
             return;
         }
+        SessionSerialization.checkReadable(object);
         Known after = new Known(object, form);
         after.unchanged = name.equals(USER_HOLDER) ? AttributeCodec.write(name, object) : form;
         after.isExposed = true;

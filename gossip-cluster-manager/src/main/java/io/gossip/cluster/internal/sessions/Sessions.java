@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class Sessions {
+    private final String name;
     private final AsyncMap<?, ?> map;
     private final Environment environment;
     private final SessionTable table;
@@ -31,6 +32,7 @@ public final class Sessions {
     private final OldIds oldIds;
 
     public Sessions(Vertx vertx, GossipNode node, String name, AsyncMap<?, ?> map) {
+        this.name = name;
         this.map = map;
         this.environment = Environment.of(vertx);
         this.table = SessionTable.of(map, environment::currentTimeMillis);
@@ -87,6 +89,10 @@ public final class Sessions {
         byte[] bytes = new byte[length];
         environment.fillSecretId(bytes);
         return HexFormat.of().formatHex(bytes);
+    }
+
+    String name() {
+        return name;
     }
 
     SessionTable table() {

@@ -4,9 +4,12 @@ package io.gossip.cluster.internal.sessions;
 import io.gossip.cluster.internal.maps.SessionTable.Row;
 import io.gossip.cluster.internal.maps.store.SessionValue;
 import io.gossip.cluster.internal.maps.store.SessionValue.Change;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.AbstractSession;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,11 +22,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 final class WebSession extends AbstractSession {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(WebSession.class);
+
     private final Sessions home;
     private final SessionWriter writer;
     private ChangeTracker tracker = new ChangeTracker();
     private Future<Void> lastWrite = Future.succeededFuture();
     private @Nullable String formerId;
+    private boolean wasFlushed;
 
     /** Whether it was destroyed since the last write. A later use makes it an empty session with a new id. */
     private boolean wasDestroyed;
@@ -48,6 +54,11 @@ final class WebSession extends AbstractSession {
     }
 
     synchronized Future<Void> store(Sessions target, ClassLoader loader) {
+        if (!target.name().equals(home.name())) {
+            return Future.failedFuture(new IllegalArgumentException("Cannot store a session of the map '" + home.name()
+                    + "' in the map '" + target.name() + "'. Copy its attributes into a session from createSession"));
+        }
+        wasFlushed = true;
         if (isDestroyed()) {
             return leaveOldId(target);
         }
@@ -91,11 +102,26 @@ final class WebSession extends AbstractSession {
         return super.data();
     }
 
+    /** The superclass would call {@link #data}, after which a flush must serialize every mutable attribute. */
+    @Override
+    public synchronized Session put(String name, @Nullable Object value) {
+        super.data().compute(name, (same, former) -> value);
+        return this;
+    }
+
+    /** vertx-web does not flush by itself once a flush has succeeded, so a later logout cannot wait for that. */
     @Override
     public synchronized void destroy() {
         super.destroy();
         tracker = new ChangeTracker();
         wasDestroyed = true;
+        if (wasFlushed) {
+            home.put(this)
+                    .onFailure(failure -> LOG.log(
+                            Level.WARNING,
+                            "A session that was destroyed after its flush may still be valid. Flush again to handle this failure",
+                            failure));
+        }
     }
 
     @Override
