@@ -64,7 +64,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implement
     public Future<byte @Nullable []> compareAndExchange(
             String key, byte @Nullable [] expected, byte[] value, long ttlMillis) {
         String text = MapKeyValueSerializer.toText(value);
-        long maxCharacters = (ConsistentData.MAX_CHARACTERS - name.length() - key.length()) / 2;
+        int maxCharacters = (ConsistentData.MAX_CHARACTERS - name.length() - key.length()) / 2;
         if (text.length() > maxCharacters) {
             return Future.failedFuture(new IllegalArgumentException("The value is too large: it has " + text.length()
                     + " characters when serialized, and the limit is " + maxCharacters

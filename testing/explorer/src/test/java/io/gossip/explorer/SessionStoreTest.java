@@ -376,7 +376,10 @@ class SessionStoreTest {
     void aLogoutAfterTheFlushNeedsNoFurtherOne(Kind kind) {
         Shop.run(kind, shop -> {
             String id = shop.logIn(HOUR);
-            shop.at(1, store -> store.get(id).compose(session -> store.put(session).andThen(flushed -> session.destroy())));
+            shop.at(
+                    1,
+                    store ->
+                            store.get(id).compose(session -> store.put(session).andThen(flushed -> session.destroy())));
             shop.sleep(100);
 
             assertThat(shop.copies(id)).isEmpty();
@@ -403,7 +406,9 @@ class SessionStoreTest {
                         .isInstanceOf(IllegalArgumentException.class);
             }
             Session session = shop.load(0, id);
-            assertThat(shop.failureOf(shop.member(0).call(vertx -> GossipSessionStore.create(vertx, "other").put(session))))
+            assertThat(shop.failureOf(shop.member(0)
+                            .call(vertx ->
+                                    GossipSessionStore.create(vertx, "other").put(session))))
                     .isInstanceOf(IllegalArgumentException.class);
             shop.store(0, session.put("photo", new byte[180_000]));
             shop.store(0, session.put("language", "en"));

@@ -35,7 +35,7 @@ public final class SessionSerialization {
     public static void checkReadable(Object value) {
         if (value instanceof ClusterSerializable && !(value instanceof Buffer)) {
             try {
-                value.getClass().getConstructor();
+                var unused = value.getClass().getConstructor();
             } catch (NoSuchMethodException missing) {
                 throw SerializationExceptionFactory.notWritable(
                         value, "a session attribute needs a public constructor without parameters. Add one", null);

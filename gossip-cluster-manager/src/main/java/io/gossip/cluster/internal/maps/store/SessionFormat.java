@@ -156,7 +156,9 @@ public final class SessionFormat {
                 int ownLength = intAt(winner, rowEnd - Integer.BYTES);
                 int otherLength = intAt(loser, rowEnd + shift - Integer.BYTES);
                 int next = ownLength == 0 ? endOf(winner, rowEnd) : rowEnd;
-                boolean isKept = ownLength != 0 && otherLength != 0 && longAt(winner, row) > longAt(loser, row + shift)
+                boolean isReplaced =
+                        ownLength != 0 && otherLength != 0 && longAt(winner, row) > longAt(loser, row + shift);
+                boolean isKept = isReplaced
                         ? equal(winner, ownForm, loser, otherForm, endOf(winner, ownForm) - ownForm)
                         : equal(winner, row, loser, row + shift, next - row)
                                 && equal(winner, ownForm, loser, otherForm, ownLength);
