@@ -371,7 +371,10 @@ public final class RaftStateMachine {
         counters.snapshot(all::add);
     }
 
-    /** {@return the whole state in chunks, which are equal on all replicas and unaffected by later entries} */
+    /**
+     * {@return the whole state in chunks, which later entries do not affect} Replicas that run or have run 0.5.0 differ in their
+     * counters at 0 and in the order, so the chunks of two replicas must never be combined.
+     */
     public List<List<StateMachineSnapshotEntry>> snapshot() {
         List<StateMachineSnapshotEntry> all = new ArrayList<>();
         all.add(new Time(nowMillis, offset));

@@ -166,24 +166,7 @@ class RestoredNodeTest {
             append(node, i, Math.min(i, 3));
         }
 
-        SnapshotChunk chunk =
-                (SnapshotChunk) ((List<?>) snapshot(1, index, set(index)).getOperation()).get(0);
-        node.receive(FACTORY.createInstallSnapshotRequestBuilder()
-                .setGroupId("g")
-                .setSender(B)
-                .setTerm(1)
-                .setSenderLeader(true)
-                .setSnapshotTerm(1)
-                .setSnapshotIndex(index)
-                .setTotalSnapshotChunkCount(1)
-                .setSnapshotChunk(chunk)
-                .setSnapshottedMembers(List.of(B))
-                .setGroupMembersView(FACTORY.createRaftGroupMembersViewBuilder()
-                        .setLogIndex(0)
-                        .setMembers(List.of(SELF, B))
-                        .setVotingMembers(List.of(SELF, B))
-                        .build())
-                .build());
+        sendChunk(node, B, 1, index, List.of(set(index)), 0);
         assertThat(value).isEqualTo(index);
         for (long next = index + 1; next <= index + 25; next++) {
             append(node, next, next);
@@ -192,6 +175,41 @@ class RestoredNodeTest {
 
         append(restart(), index + 26, index + 26);
         assertThat(value).isEqualTo(index + 26);
+    }
+
+    @Test
+    void chunksOfTwoLeadersAreNotCombined() throws IOException {
+        begin("a", "b", "c");
+        PatchedMicroRaftNode node = restart();
+
+        sendChunk(node, B, 1, 100, List.of(List.of(), set(7)), 0);
+        sendChunk(node, C, 2, 100, List.of(set(7), List.of()), 1);
+        sendChunk(node, C, 2, 100, List.of(set(7), List.of()), 0);
+
+        assertThat(node.commitIndex()).isEqualTo(100);
+        assertThat(value).isEqualTo(7);
+    }
+
+    private static void sendChunk(
+            PatchedMicroRaftNode node, VoterId leader, int term, long index, List<?> operations, int number) {
+        var members = FACTORY.createRaftGroupMembersViewBuilder()
+                .setLogIndex(0)
+                .setMembers(node.node().getEffectiveMembers().getMembers())
+                .setVotingMembers(node.node().getEffectiveMembers().getVotingMembers())
+                .build();
+        List<?> chunks = (List<?>) PatchedMicroRaftNode.snapshot(1, index, members, operations).getOperation();
+        node.receive(FACTORY.createInstallSnapshotRequestBuilder()
+                .setGroupId("g")
+                .setSender(leader)
+                .setTerm(term)
+                .setSenderLeader(true)
+                .setSnapshotTerm(1)
+                .setSnapshotIndex(index)
+                .setTotalSnapshotChunkCount(chunks.size())
+                .setSnapshotChunk((SnapshotChunk) chunks.get(number))
+                .setSnapshottedMembers(List.of(leader))
+                .setGroupMembersView(members)
+                .build());
     }
 
     private static void append(PatchedMicroRaftNode node, long index, long commitIndex) {
