@@ -448,6 +448,43 @@ class DurableGroupTest {
         });
     }
 
+    @Test
+    void aMemberThatReturnsDuringAnElectionIsReadyOnlyWhenItVotes() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.stop(2);
+            var election = cluster.host(1).block(Port.PEER);
+            cluster.sleep(5);
+            assertThat(cluster.status(0).leader()).isNull();
+            var blocked = cluster.host(2).block(Port.PEER);
+            cluster.launch(2, 2);
+            cluster.sleep(5);
+            election.end();
+            cluster.sleep(30);
+            assertThat(cluster.isReady(2)).isFalse();
+
+            blocked.end();
+            cluster.await(() -> cluster.isReady(2));
+            assertThat(cluster.status(2).isVoter()).isTrue();
+        });
+    }
+
+    @Test
+    void replacedVotersThatCannotElectALeaderDoNotStopAnOrderedStart() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.start(3, 4);
+            for (int host = 0; host < 2; host++) {
+                String crashed = "m" + host;
+                cluster.member(host).kill();
+                cluster.await(() -> cluster.status(2).voters().stream().noneMatch(voter -> voter.startsWith(crashed)));
+                cluster.awaitVoters(2, 3);
+            }
+            cluster.powerOff(2, 3, 4);
+            startInOrder(cluster, 5);
+        });
+    }
+
     private static void startInOrder(DurableCluster cluster, int size) {
         IntStream.range(0, size).forEach(host -> {
             cluster.launch(host, host);

@@ -10,7 +10,7 @@ public interface VoterReadiness {
 
     /**
      * Returns a future that completes when this member has replaced a missing voter, or when the group lacks none, has no
-     * quorum or does not exist. It has no time limit, and is complete at once on a member whose stored group has no leader. Thread-safe.
+     * quorum or does not exist. It has no time limit, and is complete at once on a member whose stored group has neither a leader nor an election. Thread-safe.
      *
      * @param isPatient whether to wait also for a quorum that silent voters can restore, and for voters that are leaving
      */

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import io.gossip.consistent.internal.group.PeerRaftRoleTable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out for a starting member whether the group still needs it, so that a rolling update does not stop the next voter
@@ -36,6 +38,7 @@ final class VoterRollCall {
     private final boolean hasReturned;
     private final Set<String> heard = new HashSet<>();
     private boolean isPatient;
+    private boolean hasSeenLeader;
 
     VoterRollCall(String self, int wanted, boolean hasReturned) {
         this.hasReturned = hasReturned;
@@ -57,6 +60,12 @@ final class VoterRollCall {
         return view.voters().stream()
                 .filter(voter -> !voter.equals(self) && !heard.contains(voter))
                 .toList();
+    }
+
+    /** {@return whether the other members have had a leader during this call, or are enough to elect one} */
+    boolean expectsLeader(PeerRaftRoleTable peers, @Nullable String group, boolean hasTimeForElection) {
+        hasSeenLeader |= peers.leader(group) != null;
+        return hasSeenLeader || (hasTimeForElection && 2 * peers.voters(group).size() > wanted);
     }
 
     /** {@return whether the group has all the voters that this member can give it, or cannot change them anyway} */
