@@ -36,23 +36,14 @@ final class RaftDirectory implements ConsistentDirectory, ConsistentCapacity {
     }
 
     @Override
-    public Future<Summary> summary() {
-        return totals(ListingQuery.SUMMARY);
-    }
-
-    @Override
-    public Future<Summary> usage() {
-        return totals(ListingQuery.USAGE);
-    }
-
-    @Override
     public Optional<Problem> problem() {
         return Optional.ofNullable(environment.fullness())
                 .map(message -> new Problem(ClusterManagerStatus.Kind.CONSISTENT_FULL, message));
     }
 
-    private Future<Summary> totals(ListingQuery query) {
-        return fetch(query, report -> {
+    @Override
+    public Future<Summary> summary() {
+        return fetch(ListingQuery.SUMMARY, report -> {
             String leader = report.leader();
             Listing totals = report.listing();
             return new Summary(

@@ -70,7 +70,7 @@ public interface ConsistentDirectory {
      * The size of a counter.
      *
      * @param name the name of the counter
-     * @param bytes its size, as it counts towards the limit
+     * @param bytes its size, as it counts towards the limit unless the counter is 0
      */
     record CounterUsage(String name, long bytes) {}
 
@@ -83,7 +83,7 @@ public interface ConsistentDirectory {
      * @param locks the number of held locks
      * @param maps the number of maps that have entries
      * @param counters the number of counters
-     * @param bytes the size of all maps and counters, including counters at 0 whose room other data can take
+     * @param bytes the size of all maps and counters, without counters at 0 whose room other data can take
      * @param limitBytes the source's {@code max-consistent-bytes}. That of the leader is in force
      */
     record Summary(

@@ -3,7 +3,6 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ConsistentCapacity;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ConsistentDirectory;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FullGroupTest {
     private static final long LIMIT = 1 << 20;
+    private static final long COUNTER_BYTES = 400;
 
     static Future<Void> resetCounters(ConsistentData data, String prefix, @Nullable String after) {
         return data.directory().counters(prefix, after, 500).compose(page -> {
@@ -49,13 +49,12 @@ class FullGroupTest {
             cluster.await(orders::isComplete);
             assertThat(orders.cause())
                     .isInstanceOf(StateLimitException.class)
-                    .hasMessageContaining("maps take 0 bytes, and counters 104");
+                    .hasMessageFindingMatch("0 maps with 0 bytes, and 26\\d\\d counters with 104");
             cluster.await(() -> isFull(cluster, 0) && isFull(cluster, 1) && isFull(cluster, 2));
 
             cluster.call(1, data -> resetCounters(data, "order/", null));
             cluster.await(() -> !isFull(cluster, 0) && !isFull(cluster, 1) && !isFull(cluster, 2));
-            assertThat(cluster.call(0, data -> ((ConsistentCapacity) data.directory()).usage())
-                            .bytes())
+            assertThat(cluster.call(0, data -> data.directory().summary()).bytes())
                     .isLessThan(1_000);
 
             cluster.powerOff(0, 1, 2);
@@ -64,7 +63,7 @@ class FullGroupTest {
             cluster.call(0, data -> data.map("sessions").put("user", "x".repeat(300_000)));
             ConsistentDirectory.Summary summary =
                     cluster.call(0, data -> data.directory().summary());
-            assertThat(summary.bytes()).isBetween(LIMIT * 9 / 10, LIMIT);
+            assertThat(summary.bytes() + summary.counters() * COUNTER_BYTES).isBetween(LIMIT * 9 / 10, LIMIT);
         });
     }
 

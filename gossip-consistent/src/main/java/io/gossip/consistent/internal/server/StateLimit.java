@@ -2,6 +2,8 @@
 package io.gossip.consistent.internal.server;
 
 import io.gossip.consistent.internal.group.RaftFailureMessages;
+import io.gossip.consistent.internal.state.Listing;
+import io.gossip.consistent.internal.state.ListingQuery;
 import io.gossip.consistent.internal.state.RaftStateMachine;
 import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineOperation.DropZeros;
@@ -76,11 +78,17 @@ final class StateLimit {
                 : RaftFailureMessages.full(usedBytes(), limitBytes, contents());
     }
 
+    private static String describe(long count, String noun, long bytes) {
+        return count + " " + noun + (count == 1 ? "" : "s") + " with " + bytes + " bytes";
+    }
+
     /** Has no names, because they can contain user data, and the text reaches logs and health checks. */
     private String contents() {
         long mapBytes = state.bytes() - state.counterBytes();
         long keptBytes = areZerosFree() ? 0 : state.zeroBytes();
-        return "maps take " + mapBytes + " bytes, and counters " + (usedBytes() - mapBytes)
+        Listing totals = state.list(ListingQuery.SUMMARY);
+        return "they are " + describe(totals.maps(), "map", mapBytes) + ", and "
+                + describe(totals.counters(), "counter", usedBytes() - mapBytes)
                 + (keptBytes == 0
                         ? ""
                         : ", of which " + keptBytes

@@ -11,9 +11,6 @@ public record ListingQuery(
         Kind kind, String prefix, @Nullable String after, int limit) {
     public static final ListingQuery SUMMARY = new ListingQuery(Kind.NOTHING, "", null, 1);
 
-    /** A summary with only the bytes that count towards the limit. Releases up to 0.5.0 ignore the prefix, and count all. */
-    public static final ListingQuery USAGE = new ListingQuery(Kind.NOTHING, "usage", null, 1);
-
     private static final int MAX_LIMIT = 1_000;
 
     /** The kind of item to list. A new constant needs a new capability. */

@@ -197,7 +197,8 @@ class RestoredNodeTest {
                 .setMembers(node.node().getEffectiveMembers().getMembers())
                 .setVotingMembers(node.node().getEffectiveMembers().getVotingMembers())
                 .build();
-        List<?> chunks = (List<?>) PatchedMicroRaftNode.snapshot(1, index, members, operations).getOperation();
+        List<?> chunks = (List<?>)
+                PatchedMicroRaftNode.snapshot(1, index, members, operations).getOperation();
         node.receive(FACTORY.createInstallSnapshotRequestBuilder()
                 .setGroupId("g")
                 .setSender(leader)

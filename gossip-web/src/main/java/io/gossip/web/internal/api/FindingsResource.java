@@ -2,7 +2,6 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.common.internal.keys.Setup;
-import io.gossip.common.internal.status.ConsistentCapacity;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
@@ -148,9 +147,7 @@ public final class FindingsResource {
             return Future.succeededFuture(Usage.NONE);
         }
         return service.consistentDirectory()
-                .map(Optional::orElseThrow)
-                .compose(directory -> onContext(
-                        directory instanceof ConsistentCapacity capacity ? capacity.usage() : directory.summary()))
+                .compose(directory -> onContext(directory.orElseThrow().summary()))
                 .timeout(SIZE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .map(summary -> new Usage(summary.bytes(), summary.limitBytes()))
                 .otherwise(Usage.UNKNOWN);
