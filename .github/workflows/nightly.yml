@@ -98,6 +98,11 @@ jobs:
               mvn -pl testing/explorer -am test -Dtest=AgingTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.aging=long -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 20
+          - name: pauses
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest='LostMachineTest#withAPauseTimeout*' -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.members=100
+            minutes: 20
           - name: autoscaling
             command: >-
               mvn -pl testing/explorer -am test -Dtest=AutoscalingTest -Dsurefire.failIfNoSpecifiedTests=false
@@ -222,6 +227,10 @@ jobs:
           - name: detection
             build: -DskipTests package
             command: .ci/detection --systems gossip,0.3.0
+            minutes: 60
+          - name: detection-of-pauses
+            build: -DskipTests package
+            command: .ci/detection --systems recommended,0.5.0 cut long-pause freeze kill
             minutes: 60
           - name: detection-under-loss
             build: -DskipTests package

@@ -12,7 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 
 /**
- * A member with default settings for {@link DetectionRun}, which also runs on the jars of a release. It reports each
+ * A member with the settings of its process for {@link DetectionRun}, which also runs on the jars of a release. It reports each
  * verdict as {@code live|dead ADDRESS}, and only acknowledges commands.
  */
 public final class DetectionMember {
@@ -28,7 +28,7 @@ public final class DetectionMember {
         MemberProgram.haltOnFailure();
         // Otherwise the first verdict would load the JSON codec, on the event loop of a member that has just joined.
         String unused = new JsonObject("{}").encode();
-        GossipNodeOptions options = new GossipNodeOptions()
+        GossipNodeOptions options = GossipNodeOptions.ofProcess()
                 .setListenAddress(args[0])
                 .addSeedNode(args[1])
                 .setPeerPort(Integer.parseInt(args[2]));

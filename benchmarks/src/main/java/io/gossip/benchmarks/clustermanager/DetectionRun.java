@@ -61,6 +61,8 @@ public final class DetectionRun {
             case "idle" -> idle();
             case "cut" -> repeat(cuts, this::cut);
             case "new" -> IntStream.range(0, cuts).forEach(round -> cutNewMember());
+            case "kill" -> repeat(cuts, ignored -> kill());
+            case "freeze" -> repeat(rounds, this::freeze);
             case "pause" -> {
                 repeat(rounds, host -> pause(host, 3, ""));
                 repeat(rounds, this::pauseBehindNewFirewall);
@@ -68,7 +70,7 @@ public final class DetectionRun {
             }
             case "stall" -> repeat(rounds, this::shortStall);
             case "long-pause" ->
-                IntStream.of(4, 6, 10).forEach(seconds -> repeat(rounds, host -> pause(host, seconds, "")));
+                IntStream.of(4, 6, 10, 14).forEach(seconds -> repeat(rounds, host -> pause(host, seconds, "")));
             case "long-stall" -> IntStream.of(4, 10).forEach(this::longStalls);
             case "loss" -> loss();
             default -> throw new IllegalArgumentException("Unknown case: " + name);
@@ -85,7 +87,7 @@ public final class DetectionRun {
     }
 
     private void cut(int host) {
-        detect("all detect a cut link", host);
+        detect("all detect a cut link", host, cluster::cut);
         cluster.heal();
         recover();
         countBystanders(host);
@@ -94,15 +96,32 @@ public final class DetectionRun {
     private void cutNewMember() {
         sleepUntil(replaceLast() + 2_000);
         print("a new member", "false positives", cluster.countDeaths((observer, host) -> true));
-        detect("all detect a cut link 2 s after the join", last);
+        detect("all detect a cut link 2 s after the join", last, cluster::cut);
         cluster.heal();
         cluster.awaitWhole();
         countBystanders(last);
     }
 
-    private void detect(String row, int host) {
+    private void kill() {
+        detect("all detect a killed process", last, host -> cluster.member(host).kill());
+        cluster.start(last);
+        recover();
+        countBystanders(last);
+    }
+
+    private void freeze(int host) {
+        detect(
+                "all give up a frozen process",
+                host,
+                frozen -> cluster.member(frozen).freeze());
+        cluster.member(host).resume();
+        recover();
+        countBystanders(host);
+    }
+
+    private void detect(String row, int host, IntConsumer fault) {
         long begin = currentTimeMillis();
-        cluster.cut(host);
+        fault.accept(host);
         OptionalLong end = cluster.awaitVerdict(host, false);
         print(row, "ms", end.isPresent() ? end.getAsLong() - begin : "null");
     }

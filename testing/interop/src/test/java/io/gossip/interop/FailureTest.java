@@ -4,8 +4,11 @@ package io.gossip.interop;
 import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Pause;
 import io.gossip.testkit.Waiting;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +70,41 @@ class FailureTest {
                 .keyValue("life", "second"));
 
         assertSucceeded(former, successor, java, witness);
+    }
+
+    @Test
+    void aPausedJavaMemberStaysLiveForJavaAndReturnsForRust(InteropCluster cluster) {
+        JavaPeer java = cluster.java(tolerant("java"));
+        JavaPeer paused = cluster.java(tolerant("paused").seedNode(java));
+        RustPeer rust = cluster.rust(tolerant("rust").seedNode(java));
+        InteropCluster.awaitAllLive(java, paused, rust);
+        Waiting.untilPasses(
+                TIMEOUT,
+                () -> assertThat(java.sees(paused, row -> row.announces(ReservedKeys.LIFE_LINE)))
+                        .isTrue());
+
+        paused.pause();
+        assertSeenDead(paused.identity(), rust);
+        Waiting.untilPasses(
+                TIMEOUT,
+                () -> assertThat(java.sees(paused, row -> row.pause() == Pause.LONG))
+                        .isTrue());
+        assertThat(java.view().live()).contains(paused.identity());
+        paused.resume();
+        InteropCluster.awaitAllLive(java, paused, rust);
+
+        // Without a life line, a pause cannot be told from a loss.
+        rust.pause();
+        assertSeenDead(rust.identity(), java, paused);
+        rust.resume();
+        InteropCluster.awaitAllLive(java, paused, rust);
+    }
+
+    private static PeerOptions tolerant(String nodeId) {
+        return new PeerOptions(nodeId, NetworkVariant.V0_IPV4)
+                .interval(Duration.ofSeconds(1))
+                .initialInterval(Duration.ofSeconds(1))
+                .pauseTimeout(Duration.ofMinutes(10));
     }
 
     /** The Rust member has no seed node and is nobody's seed node, so only a probe can find it. */

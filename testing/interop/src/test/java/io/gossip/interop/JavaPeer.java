@@ -7,11 +7,13 @@ import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.Random;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** A Java member in its own Vert.x instance. */
@@ -52,7 +55,8 @@ final class JavaPeer implements RunningMember {
                 .setDeadNodeGraceMillis(options.deadNodeGrace.toMillis())
                 .setPhiThreshold(options.phiThreshold)
                 .setReplyLimitBytes(options.replyLimitBytes)
-                .setLifeLine(false); // chitchat has neither a life line nor a key for it
+                .setPauseTimeout(options.pauseTimeout)
+                .setLifeLine(!options.pauseTimeout.isZero()); // chitchat has neither a life line nor a key for it
         return new JavaPeer(
                 vertx, Waiting.result(GossipNode.start(vertx, nodeOptions, options.keyValues, new UdpTransport())));
     }
@@ -69,6 +73,14 @@ final class JavaPeer implements RunningMember {
     /** {@return the protocol version in which it currently initiates handshakes} */
     ProtocolVersion initiates() {
         return Waiting.result(node.withState(ClusterAccess::protocolVersion));
+    }
+
+    /** {@return whether a peer's row in the member table meets a condition} */
+    boolean sees(RunningMember peer, Predicate<Member> condition) {
+        return Waiting.result(node.withState(state -> {
+            Member row = NodeInternals.of(node).members().find(peer.identity());
+            return row != null && condition.test(row);
+        }));
     }
 
     /** Returns the members that left gracefully. */

@@ -32,6 +32,7 @@ final class PeerOptions {
     Duration deadNodeGrace = Duration.ofHours(24);
     double phiThreshold = 8;
     boolean virtualTime;
+    Duration pauseTimeout = Duration.ZERO; // Java members only
     long replyLimitBytes = 1024 * 1024; // Java members only
 
     PeerOptions(String nodeId, NetworkVariant variant) {
@@ -114,6 +115,12 @@ final class PeerOptions {
 
     PeerOptions deadNodeGrace(Duration value) {
         deadNodeGrace = value;
+        return this;
+    }
+
+    /** Also turns the life line on. */
+    PeerOptions pauseTimeout(Duration value) {
+        pauseTimeout = value;
         return this;
     }
 
