@@ -7,11 +7,8 @@ import io.gossip.cluster.internal.maps.store.SessionValue.Attribute;
 import io.gossip.cluster.internal.maps.store.SessionValue.Header;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.serialization.SessionSerialization;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -35,8 +32,6 @@ public final class SessionFormat {
     private static final int INDEX_HEADER_BYTES = 2 * Integer.BYTES + 2 * Long.BYTES;
     private static final int INDEX_ROW_BYTES = 2 * Long.BYTES + Integer.BYTES;
     private static final int NO_INDEX = -1;
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private SessionFormat() {}
 
@@ -211,11 +206,11 @@ public final class SessionFormat {
     }
 
     private static int intAt(byte[] bytes, int position) {
-        return (int) INT.get(bytes, position);
+        return ByteBuffer.wrap(bytes).getInt(position);
     }
 
     private static long longAt(byte[] bytes, int position) {
-        return (long) LONG.get(bytes, position);
+        return ByteBuffer.wrap(bytes).getLong(position);
     }
 
     private static boolean isSession(byte[] bytes) {
