@@ -67,6 +67,34 @@ class ExitHandoverTest {
     }
 
     @Test
+    void theOnlyDataMemberDoesNotWaitForASilentWorker() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setDefaults("0.6").setExpectedMembers(1);
+            fleet.start(1, 1);
+            fleet.workers.get(0).pause();
+
+            drain(fleet, fleet.data, 1);
+        });
+    }
+
+    @Test
+    void aCloseBesideTheHookKeepsTheData() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setConsistentDataDir("/data");
+            List<Member> members = start(fleet, 3);
+            for (Member member : members.subList(0, 2)) {
+                Future<?> closed = member.stop();
+                drain(fleet, List.of(member), 2);
+                fleet.simulation.await(closed);
+            }
+
+            assertThat(fleet.increment(members.get(2))).isEqualTo(2);
+            assertThat(fleet.size(members.get(2), Fleet.SESSIONS)).isOne();
+            assertThat(fleet.simulation.timeline().toString()).doesNotContain("may be lost");
+        });
+    }
+
+    @Test
     void aMemberThatVanishesAfterItsHandoverIsNotMissed() {
         Fleet.run(1, fleet -> {
             List<Member> members = start(fleet, 4);

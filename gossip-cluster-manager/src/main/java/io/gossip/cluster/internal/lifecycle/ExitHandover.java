@@ -92,7 +92,11 @@ public final class ExitHandover {
                 .filter(GossipedReplicationPeerInfo::isPresent)
                 .map(GossipedReplicationPeerInfo::identity)
                 .collect(Collectors.toSet());
-        return node.awaitKnown(keys.set(access, Draining.KEY, Optional.of("")), peers, ACKNOWLEDGEMENT_TIMEOUT);
+        long version = keys.set(access, Draining.KEY, Optional.of(""));
+        // An empty set would stand for all live members.
+        return peers.isEmpty()
+                ? Future.succeededFuture(peers)
+                : node.awaitKnown(version, peers, ACKNOWLEDGEMENT_TIMEOUT);
     }
 
     private Future<Void> handOver() {
