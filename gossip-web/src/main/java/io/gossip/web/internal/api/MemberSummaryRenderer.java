@@ -101,7 +101,7 @@ final class MemberSummaryRenderer {
         HostNames.of(member).ifPresent(host -> json.put("host_name", host));
         role(member).ifPresent(role -> json.put("role", role));
         if (member.isPaused()) {
-            json.put("paused", true);
+            json.put("paused", true).put("overdue", member.isOverdue());
         }
         return json.put("http", http(member).orElse(null))
                 .put(

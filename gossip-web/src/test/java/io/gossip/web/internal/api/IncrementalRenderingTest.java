@@ -41,6 +41,22 @@ class IncrementalRenderingTest {
     private ClusterPicture picture = pictureOf(List.of());
     private long version;
 
+    @Test
+    void theDataTagOfTheMemberListChangesWhenAPausedMemberLosesItsKeys() {
+        JsonObject snapshot = pictureOf(List.of()).toJson();
+        JsonObject member = snapshot.getJsonArray("members").getJsonObject(0);
+        MemberSummaryRenderer renderer = new MemberSummaryRenderer();
+        var all = new MemberSummaryRenderer.Filter(Optional.empty(), Optional.empty(), Optional.empty());
+
+        var running = renderer.dataTag(all, ClusterPicture.fromJson(snapshot));
+        member.put("paused", true);
+        var paused = renderer.dataTag(all, ClusterPicture.fromJson(snapshot));
+        member.put("overdue", true);
+        var overdue = renderer.dataTag(all, ClusterPicture.fromJson(snapshot));
+
+        assertThat(List.of(running, paused, overdue)).doesNotHaveDuplicates();
+    }
+
     private static ClusterPicture pictureOf(List<KeyMutation> entries) {
         MemberSnapshot self = FakeNode.member(SELF, MemberState.LIVE, 1, entries.toArray(KeyMutation[]::new));
         return ClusterPicture.of(0, new ClusterSnapshot("c", SELF, List.of(self), List.of()));
