@@ -37,6 +37,10 @@ public enum Checker {
     RECOVERY,
     /** A plain message arrives at most once, and over a working link exactly once, while consumers come and go. */
     EVENT_BUS,
+    /** A member that pauses for less than the sender's {@code pause-timeout} gets every publication. */
+    PAUSED_DELIVERY,
+    /** {@code nodeLeft} follows a leave or a kill at once, and any end within a bound. For a running member, it waits for {@code node-left-delay}. */
+    NODE_LEFT,
     /** An entry is there until it expires or its map is cleared, and is gone afterwards. */
     EXPIRY,
     /** A full map and an overloaded member reject writes without applying them, and recover. */
@@ -70,6 +74,8 @@ public enum Checker {
             case SUCCESSION -> GroupRules.checkSuccession(history, exemptions);
             case RECOVERY -> ProgressRules.checkRecovery(history, exemptions);
             case EVENT_BUS -> BusRules.check(history, exemptions);
+            case PAUSED_DELIVERY -> PauseRules.check(history, exemptions);
+            case NODE_LEFT -> RosterRules.check(history, exemptions);
             case EXPIRY -> ExpiryRules.check(history, exemptions);
             case LIMITS -> LimitRules.check(history);
             case FAIRNESS -> FairnessRules.check(history, exemptions);

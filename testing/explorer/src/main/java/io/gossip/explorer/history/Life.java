@@ -2,7 +2,9 @@
 package io.gossip.explorer.history;
 
 import io.gossip.transport.GossipNodeOptions;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -21,6 +23,9 @@ public final class Life {
         /** Its start failed. */
         FAILED
     }
+
+    /** A call of its {@code NodeListener}. */
+    public record NodeEvent(double time, String vertxId, boolean isAdded) {}
 
     public final int member;
     public final String name;
@@ -54,6 +59,14 @@ public final class Life {
 
     /** The id of its node, once it is ready. */
     public String nodeId = "";
+
+    /** Its node id in Vert.x, once it is ready. */
+    public String vertxId = "";
+
+    /** Whether it crashed while its host kept running. */
+    public boolean wasKilled;
+
+    public final List<NodeEvent> nodeEvents = new ArrayList<>();
 
     public GossipNodeOptions options = new GossipNodeOptions();
 

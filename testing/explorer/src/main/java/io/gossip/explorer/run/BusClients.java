@@ -27,7 +27,6 @@ final class BusClients {
     private final History history;
     private final SplittableRandom random;
     private final Map<Life, List<Registration>> registrations = new HashMap<>();
-    private final Map<Life, String> vertxIds = new HashMap<>();
 
     BusClients(Cluster cluster, History history, SplittableRandom random) {
         this.cluster = cluster;
@@ -38,8 +37,6 @@ final class BusClients {
     /** Sends a message, or changes a consumer and lets the other member send as soon as that has completed. */
     void operate(Application application, Application other) {
         List<Registration> own = registrations.computeIfAbsent(application.life(), life -> new ArrayList<>());
-        vertxIds.computeIfAbsent(
-                application.life(), life -> application.member().manager().getNodeId());
         String address = "news-" + random.nextInt(ADDRESSES);
         if (random.nextInt(own.isEmpty() ? 2 : 6) > 0) {
             send(application, address);
@@ -82,7 +79,7 @@ final class BusClients {
                 new BusMessage(modes[random.nextInt(modes.length)], application.life(), address, cluster.now());
         List<String> listed = application.member().reachable();
         history.lives.stream()
-                .filter(life -> life.hasCrashed() && vertxIds.containsKey(life) && !listed.contains(vertxIds.get(life)))
+                .filter(life -> life.hasCrashed() && !listed.contains(life.vertxId))
                 .forEach(message.knownCrashes::add);
         int number = history.messages.size();
         history.messages.add(message);

@@ -154,12 +154,14 @@ final class Cluster {
         }
         Life life = new Life(number, member.toString(), member.host().address(), now());
         life.options = own;
+        member.manager().nodeListener(new NodeRecorder(life, this::now));
         history.lives.add(life);
         Application application =
                 new Application(member, life, history, this::now, simulation.random("application " + life));
         running.put(number, application);
         member.ready().onSuccess(ready -> {
             life.ready = now();
+            life.vertxId = member.manager().getNodeId();
             life.nodeId = Objects.requireNonNull(member.node()).self().nodeId();
             application.deploy(scenario.hasConsistentData());
         });
@@ -239,6 +241,7 @@ final class Cluster {
     }
 
     void kill(Application application) {
+        application.life().wasKilled = true;
         application.life().end(now(), Ending.CRASHED);
         application.member().kill();
     }

@@ -42,6 +42,8 @@ final class MemberSettings {
                 case SMALL_LIMITS ->
                     options.setMaxMapBytes(smallLimit(member)).setMaxConsistentBytes(smallLimit(member));
                 case DISKS -> member == 0 ? options : options.setConsistentDataDir("/data");
+                case NEW_DEFAULTS -> options.setDefaults("0.6");
+                case MIXED_DEFAULTS -> start % 2 == 0 ? options : options.setDefaults("0.6");
                 case OLD -> options.setMaxMembers(Past.MAX_MEMBERS);
                 case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
             };

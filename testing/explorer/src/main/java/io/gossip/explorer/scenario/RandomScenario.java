@@ -58,6 +58,10 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
         if (Math.floorMod(scenario.randomSeed(), 40) >= 30) {
             scenario = scenario.with(Trait.OLD);
         }
+        int turn = Math.floorMod(scenario.randomSeed(), 14); // a period that meets all the other kinds of seed
+        if (turn < 9) {
+            scenario = scenario.with(turn < 7 ? Trait.NEW_DEFAULTS : Trait.MIXED_DEFAULTS);
+        }
         if (!oneIn(3)) {
             sometimes(20, Trait.SECRET);
             EnumSet.range(Trait.ZONES, Trait.SMALL_LIMITS).forEach(trait -> sometimes(5, trait));

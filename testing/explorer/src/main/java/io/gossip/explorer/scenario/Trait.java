@@ -33,6 +33,10 @@ public enum Trait {
     DISKS,
     /** The initial members run before the first step, with large indexes, terms and versions, and full tables of former members and writers. */
     OLD,
+    /** Members have {@code defaults=0.6}. */
+    NEW_DEFAULTS,
+    /** Every second process that starts has them, as during a rolling update or its rollback. */
+    MIXED_DEFAULTS,
     /** {@code quorum-recovery=available}, which may lose data. */
     AVAILABLE_RECOVERY
 }

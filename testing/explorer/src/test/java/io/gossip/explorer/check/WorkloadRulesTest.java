@@ -83,6 +83,47 @@ class WorkloadRulesTest {
         assertBreaks(Checker.LOGOUT, () -> visit(Purpose.READ, hasHealed ? two : one, hasHealed ? 300 : 130, "v1"));
     }
 
+    private void tellTwoAboutOne(int seconds, boolean isAdded) {
+        one.vertxId = "one";
+        two.options.setDefaults("0.6");
+        two.nodeEvents.add(new Life.NodeEvent(seconds * 1_000.0, one.vertxId, isAdded));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"159, false", "270, false", "170, true"})
+    void aRunningMemberLeavesOnlyAfterTheDelayAndIsAddedOnce(int seconds, boolean isAdded) {
+        disturb(Action.ISOLATE);
+        tellTwoAboutOne(0, true);
+        tellTwoAboutOne(164, false);
+        assertBreaks(Checker.NODE_LEFT, () -> {
+            two.nodeEvents.remove(1);
+            tellTwoAboutOne(seconds, isAdded);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STOPPED, false, 105", "CRASHED, true, 105", "CRASHED, false, 220"})
+    void theEndOfAMemberIsReportedInTime(Life.Ending ending, boolean wasKilled, int dueSeconds) {
+        one.end(100_000, ending);
+        one.wasKilled = wasKilled;
+        tellTwoAboutOne(0, true);
+        tellTwoAboutOne(dueSeconds, false);
+        assertBreaks(Checker.NODE_LEFT, () -> {
+            two.nodeEvents.remove(1);
+            tellTwoAboutOne(dueSeconds + 1, false);
+        });
+    }
+
+    @Test
+    void aPausedMemberGetsThePublicationsOfASenderWithAPauseTimeout() {
+        history.disturbances.add(new Disturbance(new Step(Action.PAUSE, 1, 0, 14_000), Set.of(one.address), 100_000));
+        Subscription consumer = new Subscription(one, "news");
+        consumer.registered = 0;
+        history.subscriptions.add(consumer);
+        history.messages.add(new BusMessage(BusMessage.Mode.PUBLISH, two, "news", 110_000));
+        assertBreaks(Checker.PAUSED_DELIVERY, () -> two.options.setDefaults("0.6"));
+    }
+
     @Test
     void anEndedSessionGetsNoNewId() {
         Visit slow = visit(Purpose.REGENERATE, two, 50, "v1");
