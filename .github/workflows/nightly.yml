@@ -208,6 +208,13 @@ jobs:
           - name: vertx-suite-v1
             command: mvn -Pall-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V1
             minutes: 45
+          - name: vertx-suite-defaults
+            command: mvn -Pall-tests -pl gossip-cluster-manager -am verify -Dsuite.defaults=0.6
+            minutes: 45
+          - name: drop-in
+            build: -DskipTests package
+            command: .ci/drop-in long
+            minutes: 15
           - name: rollouts
             build: -DskipTests package
             command: .ci/rollouts
