@@ -38,7 +38,7 @@ public final class EventBusReservedKeys {
     public static final String RECONNECT_PREFIX = NODE + "-missed/";
 
     /** Present while a member's Vert.x instance is closing, so that senders prefer the consumers of other members. */
-    public static final String CLOSING = NODE + "-closing";
+    public static final String CLOSING = Member.CLOSING;
 
     private static final int MAX_CONSUMERS = 1_000_000;
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.lifecycle;
 
-import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.internal.table.Member;
 import java.util.concurrent.TimeUnit;
 
@@ -23,7 +22,7 @@ public final class Patience {
 
     /** {@return whether a member has announced that it stops, so that it is nobody's heir} */
     public static boolean isStopping(Member member) {
-        return member.announces(EventBusReservedKeys.CLOSING) || member.announces(Draining.KEY);
+        return member.announces(Member.CLOSING) || member.announces(Draining.KEY);
     }
 
     /** {@return whether a leaving member may hope that this one takes its data} */

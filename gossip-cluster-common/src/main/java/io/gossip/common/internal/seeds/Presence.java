@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.seeds;
 
-import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -10,6 +9,7 @@ import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -57,12 +57,12 @@ public final class Presence {
         return !isLiveAt(address) && members.at(address).findAny().isPresent();
     }
 
-    /** {@return whether members are known at this address, and all have stopped, ended or long been dead} */
-    boolean isVacated(GossipAddress address, long nowNanos) {
+    /** {@return whether members are known at this address, and none of them may inherit data} */
+    boolean isVacated(GossipAddress address, Predicate<Member> mayInherit) {
         List<Member> known = members.remembered()
                 .filter(member -> member.identity().gossipAddress().equals(address))
                 .toList();
-        return !known.isEmpty() && known.stream().noneMatch(member -> Patience.mayInherit(member, nowNanos));
+        return !known.isEmpty() && known.stream().noneMatch(mayInherit);
     }
 
     /** {@return those of the addresses that no live member has} */

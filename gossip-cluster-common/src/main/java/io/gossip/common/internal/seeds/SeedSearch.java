@@ -3,11 +3,14 @@ package io.gossip.common.internal.seeds;
 
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,7 @@ public final class SeedSearch {
     private final Environment environment;
     private final Presence presence;
     private final SeedProbe seeds;
+    private final Predicate<Member> mayInherit;
     private @Nullable Future<Void> lookup;
     private long lookupDeadlineMillis;
     private long lastLookupMillis;
@@ -46,7 +50,9 @@ public final class SeedSearch {
     private long nextLookupMillis;
     private long settledMillis;
 
-    public SeedSearch(GossipNode node, Environment environment) {
+    /** Creates a search; {@code mayInherit} says whether a member may take the data, at a monotonic time in nanoseconds. */
+    public SeedSearch(GossipNode node, Environment environment, BiPredicate<Member, Long> mayInherit) {
+        this.mayInherit = member -> mayInherit.test(member, environment.nanoTime());
         this.node = node;
         this.seeds = new SeedProbe(node);
         this.environment = environment;
@@ -81,7 +87,7 @@ public final class SeedSearch {
                 settledMillis = nowMillis + SETTLE_MILLIS;
             }
             hidden = seeds.mayBeCutOff(access).stream()
-                    .filter(seed -> !presence.isVacated(seed, environment.nanoTime()))
+                    .filter(seed -> !presence.isVacated(seed, mayInherit))
                     .toList();
             seeds.testPorts(environment, hidden);
         }

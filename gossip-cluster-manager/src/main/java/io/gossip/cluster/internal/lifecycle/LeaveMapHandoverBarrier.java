@@ -55,7 +55,7 @@ final class LeaveMapHandoverBarrier {
         this.heirs = Heirs.seek(node, maps, isFinal);
         this.handover = new Handover(leaveStartMillis, maps.replica().runningMillis());
         this.noticeMillis = maps.replica().runningMillis() + Patience.NOTICE_MILLIS;
-        this.seeds = new SeedSearch(node, Environment.of(context.owner()));
+        this.seeds = new SeedSearch(node, Environment.of(context.owner()), Patience::mayInherit);
     }
 
     /** {@return completes when the member may stop; fails with a {@link TimeoutException} if a candidate has not taken the entries} */
