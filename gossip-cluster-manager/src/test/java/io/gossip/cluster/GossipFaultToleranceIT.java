@@ -2,6 +2,7 @@
 package io.gossip.cluster;
 
 import io.gossip.testkit.FreePorts;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -9,6 +10,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.FaultToleranceTest;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The official fault tolerance suite, which kills processes. They find the cluster manager as a service provider. */
@@ -18,17 +20,23 @@ public class GossipFaultToleranceIT extends FaultToleranceTest {
     @Override
     protected ClusterManager getClusterManager() {
         System.setProperty("gossip.gossip-addr", address);
-        return new GossipClusterManager();
+        return new GossipClusterManager(
+                GossipNodeOptions.ofProcess().setDefaults(System.getProperty("suite.defaults")));
     }
 
     @Override
     protected List<String> getExternalNodeSystemProperties() {
-        return List.of(
+        List<String> arguments = new ArrayList<>(List.of(
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Dgossip.gossip-addr=127.0.0.1:0",
                 "-Dgossip.seed=" + address,
-                Node.class.getName()); // the suite's main class and its configuration become the arguments
+                Node.class.getName())); // the suite's main class and its configuration become the arguments
+        String defaults = System.getProperty("suite.defaults");
+        if (defaults != null) {
+            arguments.add(0, "-Dgossip.defaults=" + defaults);
+        }
+        return arguments;
     }
 
     /** The suite waits only until this member has noticed the deaths, but the survivor has its own failure detector. */
