@@ -19,10 +19,11 @@ final class ProgressRules {
         Verdict verdict = new Verdict();
         for (Operation operation : history.operations) {
             double end = Math.min(history.ended, Math.min(operation.returned, operation.life.leaving));
+            double start = Math.min(end, timedFrom(operation));
             verdict.judge(
-                    end - operation.invoked <= OPERATION_MILLIS,
+                    end - start <= OPERATION_MILLIS,
                     Harm.DELAY,
-                    exemptions.progress.forDelay(operation.life, operation.invoked, end, OPERATION_MILLIS),
+                    exemptions.progress.forDelay(operation.life, start, end, OPERATION_MILLIS),
                     operation::toString);
         }
         for (Life life : history.lives) {
@@ -37,6 +38,17 @@ final class ProgressRules {
             }
         }
         return verdict;
+    }
+
+    /** With {@code bootstrap-wait}, a consistent map or counter waits for the member's first group, for at most that time. */
+    private static double timedFrom(Operation operation) {
+        Life life = operation.life;
+        long waitMillis = life.options.getBootstrapWait().toMillis();
+        if (waitMillis == 0 || !operation.kind.isConsistent() || operation.kind == Operation.Kind.LOCK) {
+            return operation.invoked;
+        }
+        double joined = life.groups.isEmpty() ? History.NEVER : life.groups.firstKey();
+        return Math.max(operation.invoked, Math.min(joined, life.ready + waitMillis));
     }
 
     static Verdict checkAvailability(History history, Exemptions exemptions) {

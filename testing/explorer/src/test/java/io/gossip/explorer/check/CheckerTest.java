@@ -626,6 +626,21 @@ class CheckerTest {
     }
 
     @Test
+    void anOperationWaitsOnlyForTheFirstGroupAndOnlyAsConfigured() {
+        Operation read = succeed(one, 10, MAP_GET, null, null);
+        read.returned = 60_000;
+        history.ended = 200_000;
+        one.options.setDefaults("0.6");
+        assertFails(Checker.LATENCY);
+
+        one.groups.clear();
+        assertPasses(Checker.LATENCY);
+
+        one.options.setBootstrapWait(Duration.ofSeconds(30));
+        assertFails(Checker.LATENCY);
+    }
+
+    @Test
     void aStopEndsInTime() {
         one.leaving = 10_000;
         history.ended = 100_000;
