@@ -31,6 +31,9 @@ import java.util.stream.IntStream;
 
 /** The numbered members of a scenario: their hosts, their settings, and the process that each runs. */
 final class Cluster {
+    /** A host must outlive a killed process by this time, so that all members can confirm the crash at its port. */
+    private static final long CONFIRMATION_MILLIS = 1_000;
+
     private final Simulation simulation;
     private final Scenario scenario;
     private final Runner.Settings settings;
@@ -140,6 +143,9 @@ final class Cluster {
         }
         if (isElsewhere && (number != 1 || history.seedAddresses.isEmpty())) {
             host(number).powerOff();
+            history.lives.stream()
+                    .filter(life -> life.member == number && now() - life.ended < CONFIRMATION_MILLIS)
+                    .forEach(life -> life.wasKilled = false);
             endFaults(
                     number, action -> action != Action.ISOLATE_PAIR && !action.targetsName() && !action.targetsDisk());
             Host next = simulation.addHost("m" + number + "-" + ++moves);
