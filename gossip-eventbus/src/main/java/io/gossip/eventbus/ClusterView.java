@@ -74,7 +74,7 @@ public interface ClusterView {
      * {@linkplain #onReset reset}, it receives one event for each key that differs. The removal of a member produces no
      * key events; use {@link #onMembers} to detect it.
      *
-     * <p>After a long partition, the node may fetch a member's keys anew, and {@link #current()} lacks some of them meanwhile. The
+     * <p>After a long partition, the node may fetch a member's keys again, and {@link #current()} lacks some of them meanwhile. The
      * handler receives only those that have changed, and the deleted ones as expired once the transfer has ended. Keys that the node
      * evicts at its state limit are reported as expired too.
      *

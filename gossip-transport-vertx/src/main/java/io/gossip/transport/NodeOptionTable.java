@@ -659,7 +659,7 @@ public final class NodeOptionTable {
 
     private NodeOptionTable() {}
 
-    /** The default grows with the other settings, so that whoever has made the failure detector patient keeps that. */
+    /** The default grows with the other settings, so that a more tolerant failure detector stays so. */
     static long silenceTimeoutMillis(OptionValues values) {
         Long chosen = values.find(SILENCE_TIMEOUT);
         if (chosen != null) {
@@ -671,7 +671,7 @@ public final class NodeOptionTable {
                         (values.get(PHI_THRESHOLD) * values.get(GOSSIP_INTERVAL) / 2));
     }
 
-    /** Whoever has tuned the detector has chosen when a member is dead. Values are compared, because JSON sets every default. */
+    /** An operator who has tuned the detector has chosen when a member is dead. Values are compared, because JSON sets every default. */
     private static long recommendedPauseMillis(OptionValues values) {
         boolean isTuned =
                 values.get(PHI_THRESHOLD) != DEFAULT_PHI_THRESHOLD || values.get(DETECTOR) != DEFAULT_DETECTOR;

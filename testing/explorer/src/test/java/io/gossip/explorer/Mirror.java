@@ -54,7 +54,7 @@ final class Mirror {
         drain();
     }
 
-    /** Returns whether this mirror equals the truth, apart from additional keys of the members that are being fetched anew. */
+    /** Returns whether this mirror equals the truth, apart from additional keys of the members that are being fetched again. */
     boolean agreesWith(Mirror truth, Set<NodeIdentity> refilling) {
         return states.equals(truth.states)
                 && truth.keys.entrySet().stream().allMatch(member -> {

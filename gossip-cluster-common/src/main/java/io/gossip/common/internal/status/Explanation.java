@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * The two parts of a problem's message. The doctor and the dashboard offer each {@code 'gossip …'} in the advice as a command to paste.
  *
  * <p>The public status records and the HTTP API carry one text, in which the first sentence is the observation. This class owns that
- * format. Whoever chooses the name of a lock or a member must not be able to write advice, so names and exception texts enter a message only through
+ * format. A user who chooses the name of a lock or a member must not be able to write advice, so names and exception texts enter a message only through
  * {@link #name}.
  *
  * @param observation what is wrong, without a final full stop

@@ -27,7 +27,7 @@ final class ChangeTracker {
         final Object object;
         final ByteBuffer form;
 
-        /** What the unchanged object serializes to; null for a loaded one, until that is needed. */
+        /** The serialized form of the unchanged object; null for a loaded one, until that is needed. */
         @Nullable
         ByteBuffer unchanged;
 

@@ -23,7 +23,7 @@ final class SentBodies {
     private final Field messageOfPromise;
     private final Constructor<?> emptyMessage;
 
-    /** What metrics, tracers and interceptors read after the write. */
+    /** The fields that metrics, tracers and interceptors read after the write. */
     private final Field[] kept;
 
     private SentBodies(EventBus bus) throws ReflectiveOperationException {

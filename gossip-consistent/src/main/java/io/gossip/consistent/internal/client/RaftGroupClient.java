@@ -572,7 +572,7 @@ public final class RaftGroupClient {
         }
     }
 
-    /** Starts the timeouts of the queued calls anew; {@return whether there are any that can time out} */
+    /** Starts the timeouts of the queued calls again; {@return whether there are any that can time out} */
     public boolean restartTimeouts() {
         long nowNanos = environment.nanoTime();
         queue.forEach(call -> call.startNanos = nowNanos);

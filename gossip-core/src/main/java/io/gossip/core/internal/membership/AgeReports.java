@@ -17,12 +17,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells joining members for how long the dead ones have been dead. Each joiner would otherwise begin the grace period anew, and
+ * Tells joining members for how long the dead ones have been dead. Each joiner would otherwise begin the grace period again, and
  * relay them to the next.
  *
  * <p>Expiry also ends the tombstones and guards that wait for a member, so every error must make it younger. A report holds
  * durations, which need no common clock and only fall short as the report gets old. It names the last heartbeat, and says nothing
- * about a member with a greater one. Whoever has seen the member live ignores it.
+ * about a member with a greater one. A member that has seen it live ignores it.
  *
  * <p>Reports are written only after a member has become live, so an idle cluster stays idle. The oldest member reports first. The
  * others follow in groups that double in size, and add only what is still missing, which is usually nothing.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What a request with {@code on=data} selects in one snapshot.
+ * The data that a request with {@code on=data} selects in one snapshot.
  *
  * @param inputs all that the tag depends on, cheap to compare; selections with equal inputs share one computation
  * @param tag computes the tag on a worker thread

@@ -46,7 +46,7 @@ public record SessionValue(
      */
     public record Attribute(@Nullable ByteBuffer form, long stamp, long parent) {}
 
-    /** What a request did to an attribute. A form is null if the attribute is absent. */
+    /** A request's change to an attribute. A form is null if the attribute is absent. */
     public record Change(
             String name,
             @Nullable ByteBuffer before,
