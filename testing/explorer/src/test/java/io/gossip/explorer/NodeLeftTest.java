@@ -31,6 +31,10 @@ class NodeLeftTest {
         boolean isListed() {
             return observer.manager().getNodes().contains(id);
         }
+
+        Future<NodeInfo> info() {
+            return Future.future(info -> observer.manager().getNodeInfo(id, info));
+        }
     }
 
     private static Watch start(TestCluster cluster, @Nullable String defaults) {
@@ -63,9 +67,7 @@ class NodeLeftTest {
                 .contains("NO_HANDLERS");
         cluster.runFor(ofSeconds(45));
         assertThat(watch.isListed()).isTrue();
-        assertThat(cluster.await(
-                        Future.<NodeInfo>future(info -> watch.observer.manager().getNodeInfo(watch.id, info))))
-                .isEqualTo(watch.victim.manager().getNodeInfo());
+        assertThat(cluster.await(watch.info())).isEqualTo(watch.victim.manager().getNodeInfo());
 
         cluster.heal();
         cluster.await(watch.observer.vertx().eventBus().request("echo", ""));
@@ -83,10 +85,12 @@ class NodeLeftTest {
         cluster.runFor(ofSeconds(6));
         assertThat(watch.events).containsExactly("left");
         assertThat(watch.isListed()).isFalse();
+        assertThat(cluster.awaitFailure(watch.info())).isInstanceOf(IllegalArgumentException.class);
 
         cluster.heal();
         cluster.runFor(ofSeconds(1));
         assertThat(watch.events).containsExactly("left", "added");
+        assertThat(cluster.await(watch.info())).isEqualTo(watch.victim.manager().getNodeInfo());
     }
 
     @ClusterTest
@@ -97,6 +101,7 @@ class NodeLeftTest {
         cluster.runFor(ofSeconds(6));
 
         assertThat(watch.events).containsExactly("left");
+        assertThat(cluster.await(watch.info())).isEqualTo(watch.victim.manager().getNodeInfo());
     }
 
     @ClusterTest

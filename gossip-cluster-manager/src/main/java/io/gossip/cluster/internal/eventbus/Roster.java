@@ -50,6 +50,14 @@ public final class Roster {
         return nodeIds;
     }
 
+    /**
+     * {@return whether {@code getNodeInfo} may answer for a member} Without a delay, a mere hiccup unlists a member, and replies must still
+     * reach it.
+     */
+    public boolean answersFor(String nodeId) {
+        return delayMillis == 0 || nodeIds.contains(nodeId);
+    }
+
     void listener(NodeListener value) {
         listener = value;
     }

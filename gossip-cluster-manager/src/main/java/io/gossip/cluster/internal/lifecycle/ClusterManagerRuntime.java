@@ -350,18 +350,20 @@ public final class ClusterManagerRuntime {
     }
 
     private Future<NodeInfo> nodeInfo(String nodeId, long remainingMillis) {
-        return onContext(() -> members.info(nodeId)).compose(info -> {
-            if (info.isPresent()) {
-                return Future.succeededFuture(info.get());
-            }
-            return remainingMillis > 0
-                    ? vertx.timer(ADDRESS_POLL_MILLIS)
-                            .compose(later -> nodeInfo(nodeId, remainingMillis - ADDRESS_POLL_MILLIS))
-                    : Future.failedFuture(
-                            new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
-                                    + ": it has left the cluster, or has not finished joining."
-                                    + " Retry if getNodes() still lists it"));
-        });
+        return onContext(() ->
+                        members.info(nodeId).filter(known -> members.roster().answersFor(nodeId)))
+                .compose(info -> {
+                    if (info.isPresent()) {
+                        return Future.succeededFuture(info.get());
+                    }
+                    return remainingMillis > 0
+                            ? vertx.timer(ADDRESS_POLL_MILLIS)
+                                    .compose(later -> nodeInfo(nodeId, remainingMillis - ADDRESS_POLL_MILLIS))
+                            : Future.failedFuture(
+                                    new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
+                                            + ": it has left the cluster, or has not finished joining."
+                                            + " Retry if getNodes() still lists it"));
+                });
     }
 
     /** Announces this member's event bus address; completes when the other members have acknowledged it. */
