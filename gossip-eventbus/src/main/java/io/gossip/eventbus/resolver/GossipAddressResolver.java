@@ -14,6 +14,8 @@ import io.vertx.core.spi.endpoint.EndpointBuilder;
 import io.vertx.core.spi.endpoint.EndpointResolver;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,15 +38,36 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class GossipAddressResolver implements AddressResolver<ServiceAddress> {
-    private final ServiceRegistry services;
+    private final Function<ServiceAddress, List<ServiceProvider>> lookup;
 
     /**
-     * Creates a resolver.
+     * Creates a resolver that {@linkplain ServiceRegistry#preferred prefers} the providers that are not paused.
      *
      * @param services the registry for lookups, which stays up to date while its view is open
      */
     public GossipAddressResolver(ServiceRegistry services) {
-        this.services = services;
+        this(address -> services.preferred(providers(services, address)));
+    }
+
+    private GossipAddressResolver(Function<ServiceAddress, List<ServiceProvider>> lookup) {
+        this.lookup = lookup;
+    }
+
+    /**
+     * Returns a resolver for a load balancer that hashes keys, such as {@link LoadBalancer#CONSISTENT_HASHING}. It lists a
+     * paused provider until that is overdue, so its keys move at the same moment as those of {@link ServiceRegistry#owner}, and
+     * not in every short pause.
+     *
+     * @param services the registry for lookups, which stays up to date while its view is open
+     * @return the resolver
+     */
+    public static GossipAddressResolver forKeys(ServiceRegistry services) {
+        return new GossipAddressResolver(address -> providers(services, address));
+    }
+
+    private static List<ServiceProvider> providers(ServiceRegistry services, ServiceAddress address) {
+        Long shard = address.shard();
+        return shard == null ? services.providers(address.type()) : services.providers(address.type(), shard);
     }
 
     /**
@@ -64,7 +87,7 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
 
     @Override
     public EndpointResolver<ServiceAddress, ?, ?, ?> endpointResolver(Vertx vertx) {
-        return new Resolver<>(services);
+        return new Resolver<>(lookup);
     }
 
     /** An endpoint and the providers from which it was built. */
@@ -72,14 +95,12 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
 
     /** The resolver's state for one service address. */
     private static final class ServiceState<E> {
-        private final ServiceRegistry services;
-        private final ServiceAddress address;
+        private final Supplier<List<ServiceProvider>> lookup;
         private final EndpointBuilder<E, SocketAddress> builder;
         private volatile @Nullable CachedEndpoint<E> last;
 
-        ServiceState(ServiceRegistry services, ServiceAddress address, EndpointBuilder<E, SocketAddress> builder) {
-            this.services = services;
-            this.address = address;
+        ServiceState(Supplier<List<ServiceProvider>> lookup, EndpointBuilder<E, SocketAddress> builder) {
+            this.lookup = lookup;
             this.builder = builder;
         }
 
@@ -87,9 +108,7 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
          * Returns the endpoint. It is rebuilt only when the providers change, because that resets the load balancer.
          */
         E endpoint() {
-            Long shard = address.shard();
-            List<ServiceProvider> providers = services.preferred(
-                    shard == null ? services.providers(address.type()) : services.providers(address.type(), shard));
+            List<ServiceProvider> providers = lookup.get();
             CachedEndpoint<E> known = last;
             if (known == null || !known.providers.equals(providers)) {
                 known = new CachedEndpoint<>(providers, build(providers));
@@ -112,7 +131,7 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
         }
     }
 
-    private record Resolver<E>(ServiceRegistry services)
+    private record Resolver<E>(Function<ServiceAddress, List<ServiceProvider>> lookup)
             implements EndpointResolver<ServiceAddress, SocketAddress, ServiceState<E>, E> {
         @Override
         public @Nullable ServiceAddress tryCast(Address address) {
@@ -126,7 +145,7 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
 
         @Override
         public Future<ServiceState<E>> resolve(ServiceAddress address, EndpointBuilder<E, SocketAddress> builder) {
-            return Future.succeededFuture(new ServiceState<>(services, address, builder));
+            return Future.succeededFuture(new ServiceState<>(() -> lookup.apply(address), builder));
         }
 
         @Override

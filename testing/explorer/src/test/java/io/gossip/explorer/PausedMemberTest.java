@@ -13,12 +13,16 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.eventbus.resolver.GossipAddressResolver;
+import io.gossip.eventbus.resolver.ServiceAddress;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
+import io.vertx.core.spi.endpoint.EndpointBuilder;
+import io.vertx.core.spi.endpoint.EndpointResolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,11 +76,14 @@ class PausedMemberTest {
                                     .nodeId()))
                     .containsOnly("m0", "m2");
             assertThat(shop.owners()).contains("m1");
+            assertThat(shop.servers(new GossipAddressResolver(shop.services))).containsOnly("m0", "m2");
 
             for (int tenth = 20; tenth < 80; tenth++) {
                 shop.simulation.sleep(ofMillis(100));
                 assertThat(shop.owners().contains("m1"))
-                        .isEqualTo(shop.services.providers("storage").size() == 3);
+                        .isEqualTo(shop.services.providers("storage").size() == 3)
+                        .isEqualTo(shop.servers(GossipAddressResolver.forKeys(shop.services))
+                                .contains("m1"));
             }
             assertThat(shop.owners()).containsOnly("m0", "m2");
             assertThat(shop.shown().isLive()).isTrue();
@@ -168,13 +175,38 @@ class PausedMemberTest {
                             .completion(),
                     KeyedBus.create(vertx, "keyed").consumer(message -> {}).completion(),
                     vertx.deployVerticle(new GossipVerticle(new GossipOptions(), member.node()))
-                            .compose(deployed ->
-                                    GossipService.create(vertx, "gossip").setService("storage", 0, null)))));
+                            .compose(deployed -> GossipService.create(vertx, "gossip")
+                                    .setService("storage", 0, "127.0.0.1:8080")))));
         }
 
         Future<String> request(String address) {
             return sender.call(
                     vertx -> vertx.eventBus().<String>request(address, "").map(reply -> reply.body()));
+        }
+
+        /** {@return the node ids of the servers that a resolver gives to a load balancer} */
+        List<String> servers(GossipAddressResolver resolver) {
+            return simulation.await(sender.call(vertx -> servers(resolver.endpointResolver(vertx))));
+        }
+
+        private static <S, D, E> Future<List<String>> servers(EndpointResolver<ServiceAddress, S, D, E> resolver) {
+            List<String> keys = new ArrayList<>();
+            EndpointBuilder<E, S> recorder = new EndpointBuilder<>() {
+                @Override
+                public EndpointBuilder<E, S> addServer(S server, String key) {
+                    keys.add(key);
+                    return this;
+                }
+
+                @Override
+                @SuppressWarnings("unchecked") // the resolver treats an endpoint as opaque
+                public E build() {
+                    return (E) keys;
+                }
+            };
+            return resolver.resolve(new ServiceAddress("storage"), recorder)
+                    .map(resolver::endpoint)
+                    .map(keys);
         }
 
         MemberPicture shown() {
