@@ -42,6 +42,7 @@
       <includes>
         <include>kubernetes/**</include>
         <include>helm/**</include>
+        <include>shop/**</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -8,7 +8,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.SessionHandler;
 import java.util.Objects;
 
-/** Counts a browser's visits in a web session that all members share. It listens only if HTTP_PORT is set. */
+/** Counts a browser's visits in a web session that all members share. It listens only if HTTP_PORT is set, by default on the loopback. */
 class Storefront extends VerticleBase {
     @Override
     public Future<?> start() {
@@ -25,6 +25,7 @@ class Storefront extends VerticleBase {
                     .onSuccess(stored -> context.end("visit " + visits + "\n"))
                     .onFailure(context::fail);
         });
-        return vertx.createHttpServer().requestHandler(router).listen(Integer.parseInt(port), "127.0.0.1");
+        String host = Objects.requireNonNullElse(System.getenv("HTTP_HOST"), "127.0.0.1");
+        return vertx.createHttpServer().requestHandler(router).listen(Integer.parseInt(port), host);
     }
 }
