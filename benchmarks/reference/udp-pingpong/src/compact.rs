@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-//! The steady-state SYN of protocol version 2, with brief buckets. See docs/reference/protocol.md.
+//! The steady-state SYN of protocol version 2, with brief buckets. See docs/internals/protocol.md.
 
 use chitwire::{Entry, MAGIC, SYN};
 

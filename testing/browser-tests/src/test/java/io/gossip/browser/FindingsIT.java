@@ -49,7 +49,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Compares the dashboard with the doctor for every problem and finding in the manual. {@link ApplicationsIT} causes real faults. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FindingsIT {
-    private static final Path MANUAL = Path.of("../../docs/operations/monitoring.md");
+    private static final Path MANUAL = Path.of("../../docs/reference/problems.md");
     private static final long LIMIT_BYTES = 1_000_000;
     private static final long ALMOST_FULL_BYTES = 900_000;
 
@@ -121,7 +121,7 @@ class FindingsIT {
     private static List<String> documentedKinds() throws IOException {
         Pattern name = Pattern.compile("`([^`]+)`");
         return Files.readAllLines(MANUAL).stream()
-                .dropWhile(line -> !line.equals("### Findings"))
+                .dropWhile(line -> !line.equals("## Findings"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
                 .filter(line -> line.startsWith("|"))

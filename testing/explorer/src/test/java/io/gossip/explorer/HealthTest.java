@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,19 +59,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Causes each problem in whole members, and compares the answers of the health checks with the table in the manual. */
 @Tag("slow")
 class HealthTest {
-    private static final Path MANUAL = Path.of("../../docs/operations/monitoring.md");
+    private static final Path MANUAL = Path.of("../../docs/reference/problems.md");
     private static final String KILOBYTE = "x".repeat(1_000);
 
-    /** {@return the four status cells of each row, by the name of its problem} */
+    /** {@return the four status cells of each problem} A problem is listed below the heading that names its effect. */
     private static Map<String, List<String>> table() throws IOException {
-        return Files.readAllLines(MANUAL).stream()
-                .dropWhile(
-                        line -> !line.startsWith(
-                                "| problem | `createProcedure` | `/health/ready` | `createLivenessProcedure` | `/health/live` |"))
-                .skip(2)
-                .takeWhile(line -> line.startsWith("|"))
-                .map(line -> List.of(line.substring(2).split(" \\| ", -1)))
-                .collect(Collectors.toMap(cells -> cells.get(0).replace("`", ""), cells -> cells.subList(1, 5)));
+        Map<String, List<String>> effects = new HashMap<>();
+        Map<String, List<String>> problems = new HashMap<>();
+        String heading = "";
+        for (String line : Files.readAllLines(MANUAL)) {
+            List<String> cells = List.of(line.replaceAll("^\\| | \\|$|`", "").split(" \\| ", -1));
+            if (line.startsWith("#")) {
+                heading = line.replaceFirst("#+ ", "");
+            } else if (heading.equals("Problems") && line.startsWith("| ")) {
+                effects.put(cells.get(0), cells.subList(1, 5));
+            } else if (effects.containsKey(heading) && line.startsWith("| `")) {
+                assertThat(problems.put(cells.get(0), effects.get(heading)))
+                        .as(line)
+                        .isNull();
+            }
+        }
+        return problems;
     }
 
     private static String word(boolean isUp) {
