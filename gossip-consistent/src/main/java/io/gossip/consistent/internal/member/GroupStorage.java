@@ -105,6 +105,16 @@ public final class GroupStorage {
         }));
     }
 
+    /** {@return the most advanced retired log of this member's group, or null if it has none} */
+    CompletableFuture<@Nullable StoredReplica> readRetired() {
+        Journal open = journal;
+        Group group = requested;
+        if (retired != null || open == null || group == null) {
+            return CompletableFuture.completedFuture(retired);
+        }
+        return open.readRetired(group.name());
+    }
+
     boolean isReading() {
         return isReading;
     }

@@ -332,49 +332,49 @@ final class GroupSwitcher {
         client.endSession(client.session());
     }
 
-    /** Starts a group that supersedes all others, at an operator's request; {@return whether it has maps or counters} */
-    boolean restart(LocalRaftGroupView view, boolean allowEmpty) {
-        List<String> rivalVoters = groups.rivals().isEmpty() ? null : groups.rivalVoters();
-        StoredLogs logs = storedLogs();
-        if (view.trouble() != null) {
-            logs.requireLatest();
-            if (!view.votes()) {
-                requireNoHiddenLog();
-            }
-        }
-        view.requireRestartable(self, rivalVoters, unavailableMillis, logs.isComparable(), allowEmpty);
-        return restore(UnaryOperator.identity());
-    }
-
-    /** Only a voter knows which locks are held. Their holders, such as lite members, may be running out of this member's sight. */
-    private void requireLeasesEnded() {
-        long remainingMillis = settings.leaseMillis() - unavailableMillis;
-        if ((voter == null || !voter.votes()) && remainingMillis > 0) {
-            throw new IllegalStateException(
-                    "Other members may still hold locks, which the new group would grant again. Repeat the restart in "
-                            + (remainingMillis + 999) / 1_000 + " s, when their lock-lease has ended");
-        }
-    }
-
-    private void requireNoHiddenLog() {
-        if (storage.isReading()) {
-            throw new IllegalStateException("This member is still reading its retired Raft log. Try again");
-        }
-        List<String> failed = groups.peers().live().keySet().stream()
-                .filter(environment.storage().withdrawn()::contains)
-                .map(StoredLogs::nodeId)
-                .toList();
-        if (!failed.isEmpty()) {
-            throw new IllegalStateException(
-                    "The members " + failed + " cannot write to their consistent-data-dir, but may have"
-                            + " later data there than this member. Repair their disks, and restart them. If that is impossible, stop them and try again");
-        }
-    }
-
-    /** Like {@link #restart}, but it only waits for leases. The new group begins with what {@code edit} makes of this member's data. */
-    boolean restore(UnaryOperator<List<List<StateMachineSnapshotEntry>>> edit) {
-        requireLeasesEnded();
+    /**
+     * Starts a group that supersedes all others, at an operator's request, if the {@link RestartRule} allows it.
+     *
+     * @param edit makes the new group's data from this member's
+     * @return whether the new group has maps or counters
+     */
+    boolean restart(
+            RestartRule.Request request,
+            LocalRaftGroupView view,
+            boolean hasLeft,
+            UnaryOperator<List<List<StateMachineSnapshotEntry>>> edit) {
+        RestartRule.require(
+                request,
+                new RestartRule.Facts(
+                        self,
+                        hasLeft,
+                        environment.isLite(),
+                        storage.failure(),
+                        view,
+                        groups.rivals().isEmpty() ? null : groups.rivalVoters(),
+                        storedLogs(),
+                        storage.isReading(),
+                        groups.peers().live().keySet().stream()
+                                .filter(environment.storage().withdrawn()::contains)
+                                .toList(),
+                        unavailableMillis,
+                        settings.leaseMillis()));
         return replaceGroup(groups.next(true), edit.apply(stopAndExport()), false);
+    }
+
+    /** {@return the state after the latest log that this member has} It changes nothing. */
+    CompletableFuture<LocalState> exportLocalState() {
+        RaftReplicaServer node = voter;
+        if (storage.retired() == null && node != null && node.hasLog()) {
+            return CompletableFuture.completedFuture(
+                    new LocalState(node.group(), node.lastTerm(), node.lastIndex(), node.exportWholeLog()));
+        }
+        return storage.readRetired().thenApply(log -> {
+            if (log == null) {
+                throw new IllegalStateException("this member has no copy of the consistent data. Use one that has voted");
+            }
+            return LocalState.of(log);
+        });
     }
 
     private List<List<StateMachineSnapshotEntry>> stopAndExport() {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import java.util.Optional;
 import io.gossip.consistent.internal.group.StorageGossip.Found;
 import java.util.List;
 import java.util.Map;
@@ -46,21 +47,17 @@ record StoredLogs(String self, Map<String, Found> found, List<String> liveVoters
         return hasLog(self) && found.keySet().containsAll(liveVoters);
     }
 
-    /** Throws {@link IllegalStateException} if a restart at another member would keep more data. */
-    void requireLatest() {
-        if (liveVoters.contains(self) && !found.containsKey(self)) {
-            return; // it has had a leader since its start
+    /** {@return the member at which a restart would keep more data, if that can be known} */
+    Optional<String> later() {
+        boolean hasHadLeader = liveVoters.contains(self) && !found.containsKey(self);
+        if (hasHadLeader || !found.keySet().containsAll(liveVoters)) {
+            return Optional.empty();
         }
         Found own = found.getOrDefault(self, new Found("", 0, 0, List.of()));
-        found.entrySet().stream()
+        return found.entrySet().stream()
                 .max(Map.Entry.comparingByValue(Found.BY_LOG))
-                .filter(latest -> Found.BY_LOG.compare(latest.getValue(), own) > 0
-                        && found.keySet().containsAll(liveVoters))
-                .ifPresent(latest -> {
-                    throw new IllegalStateException("The member " + nodeId(latest.getKey())
-                            + " has stored a later log than this one, so a restart here could lose writes needlessly."
-                            + " Send the restart to that member, with its URL and node id");
-                });
+                .filter(latest -> Found.BY_LOG.compare(latest.getValue(), own) > 0)
+                .map(Map.Entry::getKey);
     }
 
     /** A directory keeps its node id, and gossip has forgotten the processes from before a full outage. */

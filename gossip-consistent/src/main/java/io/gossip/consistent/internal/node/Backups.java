@@ -122,16 +122,6 @@ public final class Backups {
     }
 
     private Future<Void> replaceGroup(Backup backup, Path file) {
-        LocalRaftGroupView view = member.view();
-        String leader = view.leader();
-        if (leader != null && !leader.equals(node.self().toString())) {
-            // It would keep granting locks until it hears of the new group.
-            throw new IllegalStateException("the Raft group has a leader, " + environment.nodeId(leader)
-                    + ". Copy the file to that member, and restore it there");
-        }
-        if (!view.votes() && !view.voters().isEmpty()) {
-            throw notAVoter(); // only a voter knows which locks are held
-        }
         member.restore(current -> RestoredState.of(backup.state(), current, environment.wallMillis()));
         return Future.fromCompletionStage(member.storage().flushed())
                 .onSuccess(stored -> environment.warn(

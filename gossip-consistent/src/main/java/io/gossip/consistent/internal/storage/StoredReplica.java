@@ -142,7 +142,8 @@ public final class StoredReplica {
         return new RaftStateMachine((member, session, requestId, token) -> {});
     }
 
-    private static void apply(LogEntry entry, RaftStateMachine state) {
+    /** Applies an entry to a copy of the state. */
+    public static void apply(LogEntry entry, RaftStateMachine state) {
         if (entry.getOperation() instanceof RaftLogRequest request) {
             state.apply(entry.getIndex(), request);
         } else if (entry.getOperation() instanceof List<?> chunk) {
