@@ -5,6 +5,7 @@ import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,20 +46,22 @@ public record PeerRaftRoleTable(Map<String, String> live, Map<String, String> cl
 
     /** {@return the members that announce that they vote in a group} */
     public List<String> voters(@Nullable String group) {
-        return announcing(group, " ");
+        return announcing(group, RaftGroupMembershipAnnouncement::votes);
     }
 
     /** {@return a member that announces that it leads a group, or null if none does} */
     public @Nullable String leader(@Nullable String group) {
-        return announcing(group, RaftGroupMembershipAnnouncement.LEADER).stream()
+        return announcing(group, RaftGroupMembershipAnnouncement::leads).stream()
                 .findFirst()
                 .orElse(null);
     }
 
-    private List<String> announcing(@Nullable String group, String role) {
-        String prefix = group + role;
+    private List<String> announcing(@Nullable String group, Predicate<RaftGroupMembershipAnnouncement> hasRole) {
         return live.entrySet().stream()
-                .filter(member -> group != null && member.getValue().startsWith(prefix))
+                .filter(member -> {
+                    RaftGroupMembershipAnnouncement said = new RaftGroupMembershipAnnouncement(0, member.getValue());
+                    return hasRole.test(said) && said.group().equals(group);
+                })
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

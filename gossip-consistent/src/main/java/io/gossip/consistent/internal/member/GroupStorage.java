@@ -41,7 +41,6 @@ public final class GroupStorage {
     private boolean hasHistory;
     private boolean isClosed;
     private boolean isReading;
-    private Durability.@Nullable Log failedLog;
 
     GroupStorage(RaftMemberEnvironment environment) {
         this.environment = environment;
@@ -254,11 +253,7 @@ public final class GroupStorage {
     }
 
     /** Gives up storing for the life of this process. After a failed flush, nobody knows what the disk has. */
-    void fail(String reason, boolean hadReplica) {
-        Durability.Log last = log(hadReplica ? Durability.Use.ACTIVE : Durability.Use.RETIRED);
-        failedLog = last == null
-                ? null
-                : new Durability.Log(Durability.Use.RETIRED, last.group(), last.term(), last.index(), last.bytes());
+    void fail(String reason) {
         failure = reason;
         forgetFound();
         environment.storage().withdraw();
@@ -292,7 +287,7 @@ public final class GroupStorage {
             return new Durability.Log(use, requested.name(), stats.lastTerm(), stats.lastIndex(), stats.fileBytes());
         }
         return retired == null
-                ? failedLog
+                ? null
                 : new Durability.Log(use, requested.name(), retired.lastTerm(), retired.lastIndex(), stats.fileBytes());
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.Explanation;
 import io.gossip.consistent.internal.client.LockAcquireReleaseTracker;
 import io.gossip.consistent.internal.client.RaftGroupClient;
@@ -11,11 +11,9 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RaftMessageRoute;
-import io.gossip.consistent.internal.group.StorageGossip;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.StoredGroup;
-import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
@@ -23,9 +21,7 @@ import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
 import io.gossip.consistent.internal.storage.Journal;
 import io.gossip.consistent.internal.storage.StoredReplica;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -35,8 +31,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a member from one Raft group to the next. It starts and stops the member's replica, and announces its group and role.
- * Not thread-safe.
+ * Moves a member from one Raft group to the next. It tells the {@link LocalReplica} when to start and stop, and stores and
+ * announces the member's group and role. Not thread-safe.
  *
  * <p>A group is never repaired in place. An operator's restart and a {@linkplain QuorumRecoveryPolicy quorum recovery} both start a
  * new group with a higher restart count in its name, and every member that learns of the new group moves to it.
@@ -44,8 +40,6 @@ import org.jspecify.annotations.Nullable;
  * {@code quorum-recovery=available} allows it.
  */
 final class GroupSwitcher {
-    private static final int MAX_FORMER_GROUPS = 64;
-
     /** Longer than an election, and shorter than the outage after which an operator may restart the group. */
     private static final long FIND_RETIRED_MILLIS = 3_000;
 
@@ -71,18 +65,12 @@ final class GroupSwitcher {
     private final Wiring member;
     private final QuorumRecoveryPolicy recovery;
     private final GroupStorage storage;
-    private final ResumeGate gate = new ResumeGate();
-    private @Nullable CompletableFuture<Void> seedSearch;
+    private final LocalReplica local;
 
     /** The last group that this member has started itself. */
     private @Nullable String founded;
 
     private @Nullable String otherGroup;
-    private @Nullable RaftReplicaServer voter;
-
-    /** The last admission in each group, oldest group first. A member without a log may return to a group that it has left. */
-    private final Map<String, Long> lastAdmissions = new LinkedHashMap<>();
-
     private long tokenFloor;
     private String published = "";
     private GroupSuccession.@Nullable Group publishedGroup;
@@ -106,12 +94,13 @@ final class GroupSwitcher {
         this.locks = locks;
         this.member = member;
         this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
+        this.local = new LocalReplica(self, settings, environment, groups, storage, member, this::refresh);
     }
 
-    /** Continues with the group and the replica in a directory. The claim precedes the group, or the leader would replace the voter. */
+    /** Continues with the group and the replica in a directory. */
     void resume(Journal.Opened opened) {
         Journal journal = opened.journal();
-        storage.open(opened, this::publish);
+        storage.open(opened, this::refresh);
         journal.onFailure(failure ->
                 withdraw("its consistent-data-dir has failed: " + Explanation.name(String.valueOf(failure.getMessage()))
                         + ". Repair or enlarge the disk, and keep its files"));
@@ -122,63 +111,36 @@ final class GroupSwitcher {
         groups.join(new GroupSuccession.Group(stored.name(), stored.superseded()));
         StoredReplica log = opened.replica();
         if (log != null && log.initial().group().equals(stored.name())) {
-            environment.storage().announce(new StorageGossip.Claim(stored.name(), log.self()));
-            lastAdmissions.put(
-                    stored.name(), log.self().admission() - 1); // an uncommitted admission may be given again
-            RaftReplicaServer node =
-                    newReplica(log.initial(), log.self(), new RaftReplicaServer.Storage(journal, journal.resume(log)));
-            node.resume();
-            voter = node;
-            gate.close(stored.rival());
+            local.becomeResuming(journal, log, stored.rival());
         }
-        publish();
-    }
-
-    private void reviewGate(long elapsedMillis) {
-        RaftReplicaServer node = voter;
-        if (node == null || gate.state() == ResumeGate.State.OPEN) {
-            return;
-        }
-        if (seedSearch == null) {
-            seedSearch = environment.findMembers();
-        }
-        gate.step(
-                new ResumeGate.Facts(
-                        otherGroup,
-                        node.leader() != null || groups.peers().leader(group()) != null,
-                        seedSearch.isDone(),
-                        groups.peers().live().values().stream().allMatch(String::isEmpty),
-                        groups.seesOtherVoters(),
-                        groups.hasLedRival()),
-                elapsedMillis);
-        if (node.isPaused() && !gate.pausesReplica()) {
-            environment.info(
-                    "Resumed this member's replica of the Raft group " + group() + " from consistent-data-dir");
-        }
-        node.setPaused(gate.pausesReplica());
+        refresh();
     }
 
     /** Stops the replica for the life of this process, which stays a client. */
     private void withdraw(String reason) {
-        if (storage.failure() != null) {
+        if (local.state() instanceof ReplicaState.Withdrawn) {
             return;
         }
         GroupSuccession.Group stored = storage.group();
         if (founded != null && founded.equals(group()) && (stored == null || !founded.equals(stored.name()))) {
             groups.revertTo(stored); // the others would give up their data for a group without any
         }
-        storage.fail(reason, voter != null);
-        member.wake.run();
-        stopVoting();
-        publish();
+        local.becomeWithdrawn(reason);
+        refresh();
     }
 
     /** {@return whether the replica waits for an operator's choice between its group and a rival} */
     boolean isParked() {
-        return gate.state() == ResumeGate.State.PARKED;
+        return local.state() instanceof ReplicaState.Parked;
+    }
+
+    /** {@return this member's stored log, or null if it has none that matters} */
+    Durability.@Nullable Log storedLog() {
+        return local.storedLog();
     }
 
     StoredLogs storedLogs() {
+        RaftReplicaServer voter = replica();
         List<String> voters = new ArrayList<>(groups.peers().voters(group()));
         if (voter != null && voter.votes()) {
             voters.add(self);
@@ -202,7 +164,7 @@ final class GroupSwitcher {
     /** {@return this member's replica, or null if it is neither a voter nor a learner} */
     @Nullable
     RaftReplicaServer replica() {
-        return voter;
+        return local.state().server();
     }
 
     /** {@return a bound on the tokens of this member's former groups, until its leader has confirmed it; otherwise 0} */
@@ -219,10 +181,10 @@ final class GroupSwitcher {
     /** Reacts to the groups that the other members announce. */
     void update(PeerRaftRoleTable announced) {
         groups.update(announced);
+        RaftReplicaServer voter = replica();
         String host = voter == null ? self : voter.host(voter.self());
         if (!host.equals(self)) {
-            stopVoting();
-            storage.retireDisplaced(); // the two logs differ from now on, so only one may ever vote again
+            local.becomeDisplaced(); // the two logs differ from now on, so only one may ever vote again
             withdraw(RaftFailureMessages.copied(host));
         }
         groups.announced().forEach(this::joinGroup);
@@ -231,12 +193,14 @@ final class GroupSwitcher {
 
     /** Must be called at the beginning of each tick. */
     void tick(long elapsedMillis) {
+        RaftReplicaServer voter = replica();
         groups.tick(voter != null && self.equals(voter.leader()));
         reviewRivals(elapsedMillis);
     }
 
     /** Must be called at the end of each tick. */
     void countOutage(LocalRaftGroupView view, long elapsedMillis) {
+        RaftReplicaServer voter = replica();
         unavailableMillis = view.trouble() == null ? 0 : unavailableMillis + elapsedMillis;
         if (unavailableMillis >= FIND_RETIRED_MILLIS
                 && !view.votes()
@@ -248,10 +212,11 @@ final class GroupSwitcher {
 
     private void reviewRivals(long elapsedMillis) {
         otherGroup = groups.workingRival();
-        reviewGate(elapsedMillis);
+        local.review(otherGroup, elapsedMillis);
         if (otherGroup == null) {
             return;
         }
+        RaftReplicaServer voter = replica();
         // A replica that has only just started gets time to hear from its leader.
         boolean hasNothingToLose = voter == null
                 || (!voter.hasLog()
@@ -279,7 +244,7 @@ final class GroupSwitcher {
     @Nullable
     String rivalReason() {
         String group = group();
-        String parkedBeside = gate.rival();
+        String parkedBeside = local.state().rival();
         if (group != null && parkedBeside != null) {
             return RaftFailureMessages.parked(group, parkedBeside);
         }
@@ -304,6 +269,7 @@ final class GroupSwitcher {
     }
 
     void logDiscardedState(String reason) {
+        RaftReplicaServer voter = replica();
         if (voter != null && voter.hasLog() && storage.isDurable()) {
             environment.error(
                     "Retired this member's log of the Raft group " + group() + " " + reason
@@ -318,6 +284,7 @@ final class GroupSwitcher {
     }
 
     private void moveTo(GroupSuccession.Group next) {
+        RaftReplicaServer voter = replica();
         tokenFloor = Math.max(tokenFloor, Math.max(locks.highestToken(), voter == null ? 0 : voter.tokenBound()));
         member.wake.run();
         groups.join(next);
@@ -325,7 +292,7 @@ final class GroupSwitcher {
         unavailableMillis = 0;
         recovery.reset();
         otherGroup = groups.workingRival();
-        publish();
+        refresh();
         if (tokenFloor != 0) {
             member.keepAlive.run(); // ahead of the lock requests that are queued again next
         }
@@ -364,27 +331,19 @@ final class GroupSwitcher {
 
     /** {@return the state after the latest log that this member has} It changes nothing. */
     CompletableFuture<LocalState> exportLocalState() {
-        RaftReplicaServer node = voter;
-        if (storage.retired() == null && node != null && node.hasLog()) {
-            return CompletableFuture.completedFuture(
-                    new LocalState(node.group(), node.lastTerm(), node.lastIndex(), node.exportWholeLog()));
-        }
-        return storage.readRetired().thenApply(log -> {
-            if (log == null) {
-                throw new IllegalStateException("this member has no copy of the consistent data. Use one that has voted");
-            }
-            return LocalState.of(log);
-        });
+        return local.export();
     }
 
     private List<List<StateMachineSnapshotEntry>> stopAndExport() {
+        RaftReplicaServer voter = replica();
         StoredReplica retired = storage.retired();
         return retired != null ? retired.export() : voter == null ? List.of() : voter.stopAndExport();
     }
 
     /** Must be called at each tick while this member has a group. */
     void recoverIfDue(String current, long elapsedMillis) {
-        QuorumRecoveryPolicy.Kind kind = recovery.tick(elapsedMillis, current, voter, groups.peers(), groups, client);
+        QuorumRecoveryPolicy.Kind kind =
+                recovery.tick(elapsedMillis, current, replica(), groups.peers(), groups, client);
         if (kind == QuorumRecoveryPolicy.Kind.NONE || member.hasLeft.getAsBoolean()) {
             return;
         }
@@ -402,6 +361,7 @@ final class GroupSwitcher {
         founded = next.name();
         moveTo(next);
         becomeVoter(new InitialRaftGroupConfiguration(next.name(), List.of(self)), 0, exportedState);
+        RaftReplicaServer voter = replica();
         if (isAutomatic && voter != null) {
             voter.awaitSecondVoter();
         }
@@ -420,94 +380,75 @@ final class GroupSwitcher {
             long admission,
             List<List<StateMachineSnapshotEntry>> exportedState) {
         joinGroup(initialVoters.group());
-        if (admission <= lastAdmissions.getOrDefault(initialVoters.group(), -1L)
-                || !initialVoters.group().equals(group())
-                || environment.isLite()
-                || storage.failure() != null
-                || member.hasLeft.getAsBoolean()) {
-            return; // starting the same voter twice would lose its votes and its log
+        if (initialVoters.group().equals(group())
+                && !environment.isLite()
+                && !member.hasLeft.getAsBoolean()
+                && local.becomeRunning(initialVoters, admission, exportedState)) {
+            refresh();
         }
-        lastAdmissions.put(initialVoters.group(), admission);
-        if (lastAdmissions.size() > MAX_FORMER_GROUPS) {
-            lastAdmissions.remove(lastAdmissions.keySet().iterator().next());
-        }
-        stopVoting();
-        VoterId id = new VoterId(self, admission);
-        RaftReplicaServer node = newReplica(initialVoters, id, storage.begin(initialVoters, id));
-        member.wake.run();
-        node.start(exportedState);
-        voter = node;
-        publish();
-    }
-
-    private RaftReplicaServer newReplica(
-            InitialRaftGroupConfiguration initialVoters, VoterId id, RaftReplicaServer.@Nullable Storage disk) {
-        return new RaftReplicaServer(initialVoters, id, settings, environment, member.sender, member.wake, disk);
     }
 
     /** Stops the replica, which no later process resumes. */
     void retire() {
-        stopVoting();
-        storage.retire();
+        local.becomeRetired();
     }
 
     /** Stops the replica. If it is stored, the next process resumes it. */
     void stopVoting() {
-        gate.open();
-        RaftReplicaServer node = voter;
-        voter = null;
-        if (node != null) {
-            node.stop();
-            publish();
+        local.becomeNone();
+    }
+
+    /** Brings the disk, the other members and the client up to date, in that order. */
+    void refresh() {
+        deleteRetiredLogs();
+        storeGroup();
+        announce();
+        updateClient();
+    }
+
+    private void deleteRetiredLogs() {
+        RaftReplicaServer node = replica();
+        if (storage.isDurable() && node != null && node.leader() != null && node.isPromoted()) {
+            storage.promoted();
         }
     }
 
-    /** Announces the group and the role if they have changed, and tells the client which voters to ask. */
-    void publish() {
-        store();
+    private void storeGroup() {
+        GroupSuccession.Group own = groups.own();
+        if (own == null) {
+            return;
+        }
+        RaftReplicaServer node = replica();
+        List<String> voters = List.of();
+        if (storage.isDurable() && node != null && node.leader() != null) {
+            voters = node.electors();
+        } else if (storage.isDurable() && groups.peers().leader(own.name()) != null) {
+            voters = groups.peers().voters(own.name());
+        }
+        storage.remember(own, voters, local.state().rival());
+    }
+
+    /** Announces the group that is on the disk, and the role in it, if they have changed. */
+    private void announce() {
         GroupSuccession.Group own = storage.group();
         if (own != null && !own.superseded().isEmpty() && !own.equals(publishedGroup)) {
             publishedGroup = own;
             environment.publishSuperseded(own); // first, so that nobody takes the new group for a rival
         }
-        RaftReplicaServer node = voter;
-        String role =
-                node == null || !node.votes() || own == null || !own.name().equals(group())
-                        ? ""
-                        : self.equals(node.leader())
-                                ? RaftGroupMembershipAnnouncement.LEADER
-                                : RaftGroupMembershipAnnouncement.VOTER;
-        String text = own == null ? "" : own.name() + role;
+        String text = own == null
+                ? ""
+                : own.name() + (own.name().equals(group()) ? local.state().role(self) : "");
         if (!text.equals(published)) {
             published = text;
             environment.publish(text);
         }
-        updateClient();
-    }
-
-    private void store() {
-        GroupSuccession.Group own = groups.own();
-        if (own == null) {
-            return;
-        }
-        RaftReplicaServer node = voter;
-        List<String> voters = List.of();
-        if (storage.isDurable() && node != null && node.leader() != null) {
-            voters = node.electors();
-            if (node.isPromoted()) {
-                storage.promoted();
-            }
-        } else if (storage.isDurable() && groups.peers().leader(own.name()) != null) {
-            voters = groups.peers().voters(own.name());
-        }
-        storage.remember(own, voters, gate.rival());
     }
 
     private void updateClient() {
         String name = group();
         if (name != null) {
             TreeSet<String> voters = new TreeSet<>(groups.peers().voters(name));
-            if (voter != null) {
+            if (replica() != null) {
                 voters.add(self);
             }
             client.setGroup(name, List.copyOf(voters));

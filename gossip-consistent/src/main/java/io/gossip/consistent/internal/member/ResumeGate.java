@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import org.jspecify.annotations.Nullable;
-
 /**
- * Decides whether a replica from the disk may take part in its group. A pure state machine in running time.
+ * Decides whether a replica from the disk may take part in its group. A pure function, in running time.
  *
  * <p>The directory may be stale: the cluster can have run without it, in a rival group. If stale replicas regained their
  * quorum, old data would return. The rival may just as well be an empty group that started first, and no member can tell
@@ -24,73 +22,39 @@ final class ResumeGate {
         PARKED,
         /** The replica runs, but has had no leader in this process. */
         RESUMED,
-        /** The replica is like any other, or there is none. */
+        /** The replica is like any other. */
         OPEN
     }
 
     /**
      * The member's view at one moment.
      *
-     * @param workingRival a rival that works, or null
+     * @param seesWorkingRival whether a rival works
      * @param isLed whether the stored group has a leader
      * @param isAlone whether no other live member announces a group
      * @param seesOtherVoters whether a member that may be running announces that it votes in another group
      * @param seesOtherLeader whether a live member announces that it leads a rival, which is not believed at once
      */
     record Facts(
-            @Nullable String workingRival,
+            boolean seesWorkingRival,
             boolean isLed,
             boolean hasAskedSeeds,
             boolean isAlone,
             boolean seesOtherVoters,
             boolean seesOtherLeader) {}
 
-    private State state = State.OPEN;
-    private @Nullable String rival;
-    private long waitedMillis;
+    private ResumeGate() {}
 
-    /** Begins with a stored replica, and the rival beside which it was parked, if any. */
-    void close(@Nullable String storedRival) {
-        rival = storedRival;
-        state = storedRival == null ? State.ASKING : State.PARKED;
-    }
-
-    void open() {
-        rival = null;
-        state = State.OPEN;
-    }
-
-    State state() {
-        return state;
-    }
-
-    boolean pausesReplica() {
-        return state == State.ASKING || state == State.PARKED;
-    }
-
-    /** {@return the group beside which the replica is parked, or null if it is not} */
-    @Nullable
-    String rival() {
-        return rival;
-    }
-
-    void step(Facts facts, long elapsedMillis) {
-        waitedMillis += elapsedMillis;
-        if (state == State.OPEN || (facts.isLed && (state == State.RESUMED || !mayHaveRival(facts)))) {
-            open();
-        } else if (facts.workingRival != null) {
-            rival = facts.workingRival;
-            state = State.PARKED;
-        } else if (state == State.ASKING
-                && facts.hasAskedSeeds
-                && !facts.seesOtherLeader
-                && waitedMillis >= waitMillis(facts)) {
-            state = State.RESUMED;
+    /** {@return the next state} {@code waitedMillis} is the time since the replica was read. */
+    static State next(State state, Facts facts, long waitedMillis) {
+        boolean mayHaveRival = facts.seesWorkingRival || facts.seesOtherLeader;
+        if (state == State.OPEN || (facts.isLed && (state == State.RESUMED || !mayHaveRival))) {
+            return State.OPEN;
+        } else if (facts.seesWorkingRival) {
+            return State.PARKED;
         }
-    }
-
-    private static boolean mayHaveRival(Facts facts) {
-        return facts.workingRival != null || facts.seesOtherLeader;
+        boolean hasAsked = facts.hasAskedSeeds && !facts.seesOtherLeader && waitedMillis >= waitMillis(facts);
+        return state == State.ASKING && hasAsked ? State.RESUMED : state;
     }
 
     private static long waitMillis(Facts facts) {

@@ -35,8 +35,7 @@ public final class RaftProbe {
     }
 
     static Optional<RaftProbe> of(RaftGroupMember member) {
-        Object switcher = Fields.get(member, "switcher");
-        return Optional.ofNullable(Replica.read(switcher.getClass(), "voter", switcher))
+        return Optional.ofNullable(member.replica())
                 .map(server -> new RaftProbe((PatchedMicroRaftNode) Fields.get(server, "raft")));
     }
 

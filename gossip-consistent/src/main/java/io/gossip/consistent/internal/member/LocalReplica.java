@@ -1,0 +1,210 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.member;
+
+import io.gossip.common.internal.status.Durability;
+import io.gossip.consistent.internal.group.GroupSuccession;
+import io.gossip.consistent.internal.group.RaftMemberEnvironment;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.group.StorageGossip;
+import io.gossip.consistent.internal.member.ReplicaState.None;
+import io.gossip.consistent.internal.member.ReplicaState.Parked;
+import io.gossip.consistent.internal.member.ReplicaState.Resuming;
+import io.gossip.consistent.internal.member.ReplicaState.Retired;
+import io.gossip.consistent.internal.member.ReplicaState.Running;
+import io.gossip.consistent.internal.member.ReplicaState.Withdrawn;
+import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.VoterId;
+import io.gossip.consistent.internal.server.RaftReplicaServer;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
+import io.gossip.consistent.internal.storage.Journal;
+import io.gossip.consistent.internal.storage.StoredReplica;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Owns the {@linkplain ReplicaState state} of a member's replica, with one method for each transition. Not thread-safe.
+ *
+ * <p>A voter is started empty at most once, because a second start would forget its votes and its log.
+ */
+final class LocalReplica {
+    private static final int MAX_FORMER_GROUPS = 64;
+
+    private final String self;
+    private final RaftMemberSettings settings;
+    private final RaftMemberEnvironment environment;
+    private final GroupSuccession groups;
+    private final GroupStorage storage;
+    private final GroupSwitcher.Wiring member;
+    private final Runnable onStopped;
+
+    /** The last admission in each group, oldest group first. A member without a log may return to a group that it has left. */
+    private final Map<String, Long> lastAdmissions = new LinkedHashMap<>();
+
+    private ReplicaState state = new None();
+    private @Nullable CompletableFuture<Void> seedSearch;
+
+    /** Creates a member without a replica. {@code onStopped} is run whenever one has stopped. */
+    LocalReplica(
+            String self,
+            RaftMemberSettings settings,
+            RaftMemberEnvironment environment,
+            GroupSuccession groups,
+            GroupStorage storage,
+            GroupSwitcher.Wiring member,
+            Runnable onStopped) {
+        this.self = self;
+        this.settings = settings;
+        this.environment = environment;
+        this.groups = groups;
+        this.storage = storage;
+        this.member = member;
+        this.onStopped = onStopped;
+    }
+
+    ReplicaState state() {
+        return state;
+    }
+
+    /** Continues a stored replica. The claim precedes the group, or the leader would replace the voter. */
+    void becomeResuming(Journal journal, StoredReplica log, @Nullable String storedRival) {
+        String group = log.initial().group();
+        environment.storage().announce(new StorageGossip.Claim(group, log.self()));
+        lastAdmissions.put(group, log.self().admission() - 1); // an uncommitted admission may be given again
+        RaftReplicaServer server =
+                newServer(log.initial(), log.self(), new RaftReplicaServer.Storage(journal, journal.resume(log)));
+        server.resume();
+        enter(storedRival == null ? new Resuming(server, true, 0) : new Parked(server, storedRival));
+    }
+
+    /** Lets the {@link ResumeGate} decide about a replica that is resuming or parked. */
+    void review(@Nullable String workingRival, long elapsedMillis) {
+        RaftReplicaServer server = state.server();
+        if (server == null || state instanceof Running) {
+            return;
+        }
+        if (seedSearch == null) {
+            seedSearch = environment.findMembers();
+        }
+        ResumeGate.State current = ResumeGate.State.PARKED;
+        long waitedMillis = 0;
+        if (state instanceof Resuming resuming) {
+            current = resuming.isAsking() ? ResumeGate.State.ASKING : ResumeGate.State.RESUMED;
+            waitedMillis = resuming.waitedMillis() + elapsedMillis;
+        }
+        ResumeGate.Facts facts = new ResumeGate.Facts(
+                workingRival != null,
+                server.leader() != null || groups.peers().leader(server.group()) != null,
+                seedSearch.isDone(),
+                groups.peers().live().values().stream().allMatch(String::isEmpty),
+                groups.seesOtherVoters(),
+                groups.hasLedRival());
+        ReplicaState next = switch (ResumeGate.next(current, facts, waitedMillis)) {
+            case ASKING -> new Resuming(server, true, waitedMillis);
+            case RESUMED -> new Resuming(server, false, waitedMillis);
+            case PARKED ->
+                new Parked(server, Objects.requireNonNull(workingRival == null ? state.rival() : workingRival));
+            case OPEN -> new Running(server);
+        };
+        if (state.isPaused() && !next.isPaused()) {
+            environment.info(
+                    "Resumed this member's replica of the Raft group " + server.group() + " from consistent-data-dir");
+        }
+        enter(next);
+    }
+
+    /** Starts an empty replica in place of any other, unless it has been started before; {@return whether it was started} */
+    boolean becomeRunning(
+            InitialRaftGroupConfiguration initialVoters,
+            long admission,
+            List<List<StateMachineSnapshotEntry>> exportedState) {
+        if (state instanceof Withdrawn || admission <= lastAdmissions.getOrDefault(initialVoters.group(), -1L)) {
+            return false;
+        }
+        lastAdmissions.put(initialVoters.group(), admission);
+        if (lastAdmissions.size() > MAX_FORMER_GROUPS) {
+            lastAdmissions.remove(lastAdmissions.keySet().iterator().next());
+        }
+        becomeNone();
+        VoterId id = new VoterId(self, admission);
+        RaftReplicaServer server = newServer(initialVoters, id, storage.begin(initialVoters, id));
+        member.wake().run();
+        server.start(exportedState);
+        enter(new Running(server));
+        return true;
+    }
+
+    /** Stops the replica, which no later process resumes. */
+    void becomeRetired() {
+        if (state.server() != null) {
+            enter(new Retired());
+        }
+        storage.retire();
+    }
+
+    /** Like {@link #becomeRetired}, but the group may lack writes of this replica, so its log is never deleted. */
+    void becomeDisplaced() {
+        enter(new Retired());
+        storage.retireDisplaced();
+    }
+
+    /** Stops the replica and all storing. The member stays a client. */
+    void becomeWithdrawn(String reason) {
+        Durability.Log last = storage.log(state.use());
+        storage.fail(reason);
+        member.wake().run();
+        enter(new Withdrawn(
+                last == null
+                        ? null
+                        : new Durability.Log(
+                                Durability.Use.RETIRED, last.group(), last.term(), last.index(), last.bytes())));
+    }
+
+    /** Stops the replica. If it is stored, the next process resumes it. */
+    void becomeNone() {
+        if (state.server() != null) {
+            enter(new None());
+        }
+    }
+
+    private void enter(ReplicaState next) {
+        RaftReplicaServer former = state.server();
+        RaftReplicaServer server = next.server();
+        state = next;
+        if (server != null) {
+            server.setPaused(next.isPaused());
+        } else if (former != null) {
+            former.stop();
+            onStopped.run();
+        }
+    }
+
+    private RaftReplicaServer newServer(
+            InitialRaftGroupConfiguration initialVoters, VoterId id, RaftReplicaServer.@Nullable Storage disk) {
+        return new RaftReplicaServer(initialVoters, id, settings, environment, member.sender(), member.wake(), disk);
+    }
+
+    /** {@return the stored log, or null if there is none that matters} */
+    Durability.@Nullable Log storedLog() {
+        return state instanceof Withdrawn withdrawn ? withdrawn.log() : storage.log(state.use());
+    }
+
+    /** {@return the state after the latest log that this member has} It changes nothing. */
+    CompletableFuture<LocalState> export() {
+        RaftReplicaServer server = state.server();
+        if (storage.retired() == null && server != null && server.hasLog()) {
+            return CompletableFuture.completedFuture(
+                    new LocalState(server.group(), server.lastTerm(), server.lastIndex(), server.exportWholeLog()));
+        }
+        return storage.readRetired().thenApply(log -> {
+            if (log == null) {
+                throw new IllegalStateException(
+                        "this member has no copy of the consistent data. Use one that has voted");
+            }
+            return LocalState.of(log);
+        });
+    }
+}
