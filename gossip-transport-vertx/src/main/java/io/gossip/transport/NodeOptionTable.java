@@ -631,6 +631,20 @@ public final class NodeOptionTable {
                     + " `quorum-recovery=available`.")
             .fixed();
 
+    static final Option<Boolean> KEEP_VOTE = OPTIONS.define(CONSISTENT_DATA, "keepVote", Form.truth())
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(false)
+            .defaultSince("0.6", true)
+            .defaultText("false; with defaults=0.6, true")
+            .description(
+                    "Whether a durable voter that stops keeps its vote and its log, unless a durable member replaces it.")
+            .guidance(
+                    "It applies to three voters with `consistent-data-dir`, once all data members have it. Two stopped"
+                            + " voters then end the quorum until one returns. Turn it off in a rolling update of its own before"
+                            + " you scale below three data members, return to memory, or use directories that are deleted with"
+                            + " their pods.")
+            .fixed();
+
     static final Option<Boolean> SOLICITED_ANSWERS_ONLY = OPTIONS.define(SECURITY, "solicitedAnswersOnly", Form.truth())
             .defaultValue(DEFAULT_SOLICITED_ANSWERS_ONLY)
             .description(
