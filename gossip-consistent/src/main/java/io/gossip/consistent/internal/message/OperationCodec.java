@@ -11,6 +11,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
 import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
+import io.gossip.consistent.internal.state.StateMachineOperation.GetPosition;
 import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineOperation.LockStatus;
 import io.gossip.consistent.internal.state.StateMachineOperation.NextPage;
@@ -37,6 +38,7 @@ final class OperationCodec {
     private static final String PAGED_KEYS = "keys";
     private static final String NEXT_PAGE = "next";
     private static final String DROP_ZEROS = "drop";
+    private static final String POSITION = "position";
 
     /** The fields that follow the verb. */
     private record Fields(
@@ -80,6 +82,8 @@ final class OperationCodec {
             return new Fields(get.counter(), "", 0);
         } else if (operation instanceof LockStatus status) {
             return new Fields(status.lock(), "", status.requestId());
+        } else if (operation instanceof GetPosition) {
+            return new Fields("", POSITION, -1);
         } else if (operation instanceof KeepAlive alive) {
             return new Fields(
                     alive.member(),
@@ -129,7 +133,7 @@ final class OperationCodec {
                     default -> new Entries(name, Paging.NONE);
                 };
             case GET_COUNTER -> new GetCounter(name);
-            case LOCK_STATUS -> new LockStatus(name, number);
+            case LOCK_STATUS -> key.equals(POSITION) ? new GetPosition() : new LockStatus(name, number);
             case KEEP_ALIVE ->
                 new KeepAlive(
                         name,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.message;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class StorageCodec {
     private static final String SUPERSEDED = "superseded";
     private static final String VOTERS = "voters";
     private static final String RIVAL = "rival";
+    private static final String STALE = "stale";
 
     private StorageCodec() {}
 
@@ -79,15 +81,15 @@ public final class StorageCodec {
     private static void writeGroup(RaftWireWriter out, StoredGroup group) {
         out.text(group.name());
         List<String> rival = Stream.ofNullable(group.rival()).toList();
-        out.all(
-                List.of(
-                        Map.entry(SUPERSEDED, group.superseded()),
-                        Map.entry(VOTERS, group.voters()),
-                        Map.entry(RIVAL, rival)),
-                fact -> {
-                    out.text(fact.getKey());
-                    out.all(fact.getValue(), out::text);
-                });
+        List<Map.Entry<String, List<String>>> facts = new ArrayList<>(List.of(
+                Map.entry(SUPERSEDED, group.superseded()), Map.entry(VOTERS, group.voters()), Map.entry(RIVAL, rival)));
+        if (group.isStale()) {
+            facts.add(Map.entry(STALE, List.of()));
+        }
+        out.all(facts, fact -> {
+            out.text(fact.getKey());
+            out.all(fact.getValue(), out::text);
+        });
     }
 
     /**
@@ -132,6 +134,7 @@ public final class StorageCodec {
                 name,
                 facts.getOrDefault(SUPERSEDED, List.of()),
                 facts.getOrDefault(VOTERS, List.of()),
-                rival.isEmpty() ? null : rival.get(0));
+                rival.isEmpty() ? null : rival.get(0),
+                facts.containsKey(STALE));
     }
 }

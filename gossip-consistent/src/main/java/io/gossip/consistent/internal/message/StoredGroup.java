@@ -11,15 +11,22 @@ import org.jspecify.annotations.Nullable;
  * @param superseded the rivals that were given up for it
  * @param voters the last known voters
  * @param rival the group beside which the replica is suspended, or null
+ * @param isStale whether this is the group of a backup whose state no quorum has confirmed
  */
 public record StoredGroup(
         String name,
         List<String> superseded,
         List<String> voters,
-        @Nullable String rival) implements StoredRecord {
+        @Nullable String rival,
+        boolean isStale) implements StoredRecord {
     public StoredGroup {
         superseded = List.copyOf(superseded);
         voters = List.copyOf(voters);
+    }
+
+    /** Describes the group of a log. */
+    public StoredGroup(String name, List<String> superseded, List<String> voters, @Nullable String rival) {
+        this(name, superseded, voters, rival, false);
     }
 
     /** Describes a group without a rival. */

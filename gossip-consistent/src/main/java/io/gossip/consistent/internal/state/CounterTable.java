@@ -24,7 +24,7 @@ final class CounterTable {
     private long bytes;
     private long zeroBytes;
 
-    private static long sizeOf(String name) {
+    static long sizeOf(String name) {
         return RaftStateMachine.ENTRY_OVERHEAD_BYTES + name.length();
     }
 

@@ -9,6 +9,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
 import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
+import io.gossip.consistent.internal.state.StateMachineOperation.GetPosition;
 import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineOperation.LockStatus;
 import io.gossip.consistent.internal.state.StateMachineOperation.OpenSession;
@@ -232,6 +233,8 @@ public final class RaftStateMachine {
             return new CounterValue(counters.get(get.counter()));
         } else if (command instanceof LockStatus status) {
             return new LockToken(locks.token(status.lock(), request.session(), status.requestId()));
+        } else if (command instanceof GetPosition) {
+            return new LockToken(highestToken());
         } else if (command instanceof KeepAlive alive) {
             long held = alive.heldLocks();
             Map<Long, Long> tokens = held < 0 ? Map.of() : locks.tokensUnlessCountIs(request.session(), held);

@@ -40,7 +40,7 @@ final class ReplicatedMapTable {
         return bytes;
     }
 
-    private static long bytes(String key, @Nullable String text) {
+    static long bytes(String key, @Nullable String text) {
         return text == null ? 0 : RaftStateMachine.ENTRY_OVERHEAD_BYTES + key.length() + text.length();
     }
 

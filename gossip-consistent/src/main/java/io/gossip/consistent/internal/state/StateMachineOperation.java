@@ -226,6 +226,27 @@ public sealed interface StateMachineOperation<R extends StateMachineResponse> {
     }
 
     /**
+     * Reads the position of the last applied entry, on the scale of fencing tokens. To 0.5.0, it is the {@link LockStatus} of a
+     * request that does not exist, so the result is -1.
+     */
+    record GetPosition() implements StateMachineOperation<LockToken> {
+        @Override
+        public LockToken decode(EncodedResponse response) {
+            return LockToken.decode(response);
+        }
+
+        @Override
+        public Verb verb() {
+            return Verb.LOCK_STATUS;
+        }
+
+        @Override
+        public long length() {
+            return 0;
+        }
+    }
+
+    /**
      * Renews a lease.
      *
      * @param heldLocks the number of locks that the member knows it holds, or -1 if it waits for none. If the group

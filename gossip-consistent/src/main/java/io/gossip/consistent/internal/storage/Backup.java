@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.storage;
 
+import io.gossip.common.internal.status.BackupOrigin;
 import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
@@ -10,6 +11,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The state of a group without any voter's identity, from which a successor group can start.
@@ -26,34 +28,53 @@ public record Backup(
         if (disk.exists(path)) {
             throw new FileAlreadyExistsException(path.toString(), null, "the file exists");
         }
-        List<StoredRecord> records = new ArrayList<>(List.of(group, new StoredRecord.Origin(clusterId, createdMillis)));
-        state.forEach(chunk -> records.add(new StoredRecord.State(chunk)));
         try (Draft draft = new Draft(disk, path.resolveSibling(path.getFileName() + ".new"))) {
-            draft.file.begin(BatchFile.Kind.BACKUP, randomSeed, records);
+            draft.file.begin(BatchFile.Kind.BACKUP, randomSeed, records());
             draft.file.seal();
             draft.renameTo(path).close();
             return draft.file.length();
         }
     }
 
+    List<StoredRecord> records() {
+        List<StoredRecord> records = new ArrayList<>(List.of(group, new StoredRecord.Origin(clusterId, createdMillis)));
+        state.forEach(chunk -> records.add(new StoredRecord.State(chunk)));
+        return records;
+    }
+
+    public BackupOrigin origin() {
+        return new BackupOrigin(clusterId, group.name(), createdMillis, group.isStale());
+    }
+
     /** Reads a backup, or the state after all entries of a Raft log. Blocks, and does not change the file. */
     public static Backup read(Disk disk, Path path) throws IOException {
         try (BatchFile file = new BatchFile(disk, path, Disk.Mode.READ)) {
-            if (file.is(BatchFile.Kind.BACKUP)) {
-                return readBackup(file, path);
-            } else if (file.is(BatchFile.Kind.LOG)) {
+            if (isLog(file, path)) {
                 return readLog(file, path);
             }
-            throw new IOException(path + " does not begin like a backup or a Raft log");
+            List<List<StateMachineSnapshotEntry>> state = new ArrayList<>();
+            Backup head = readBackup(file, path, state::add);
+            return new Backup(head.clusterId, head.group, head.createdMillis, state);
         }
     }
 
-    private static Backup readBackup(BatchFile file, Path path) throws IOException {
+    /** {@return whether a file is a Raft log, and false if it is a backup} Any other file is rejected. */
+    static boolean isLog(BatchFile file, Path path) throws IOException {
+        if (file.is(BatchFile.Kind.LOG)) {
+            return true;
+        } else if (file.is(BatchFile.Kind.BACKUP)) {
+            return false;
+        }
+        throw new IOException(path + " does not begin like a backup or a Raft log");
+    }
+
+    /** {@return the backup without its state} That goes to a reader, chunk by chunk. */
+    static Backup readBackup(BatchFile file, Path path, Consumer<List<StateMachineSnapshotEntry>> reader)
+            throws IOException {
         List<StoredRecord> head = new ArrayList<>();
-        List<List<StateMachineSnapshotEntry>> state = new ArrayList<>();
         file.read(BatchFile.Kind.BACKUP, record -> {
             if (record instanceof StoredRecord.State chunk) {
-                state.add(chunk.items());
+                reader.accept(chunk.items());
             } else {
                 head.add(record);
             }
@@ -61,7 +82,7 @@ public record Backup(
         if (head.size() == 2
                 && head.get(0) instanceof StoredGroup group
                 && head.get(1) instanceof StoredRecord.Origin origin) {
-            return new Backup(origin.clusterId(), group, origin.millis(), state);
+            return new Backup(origin.clusterId(), group, origin.millis(), List.of());
         }
         throw new IOException(path + " has other records than a backup. Use the release that wrote the file");
     }

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.storage;
 
+import static io.gossip.consistent.internal.storage.BatchChain.BATCH_BYTES;
+import static io.gossip.consistent.internal.storage.BatchChain.BATCH_HEADER_BYTES;
+import static io.gossip.consistent.internal.storage.BatchChain.FIRST_BATCH;
+import static io.gossip.consistent.internal.storage.BatchChain.FORMAT;
+import static io.gossip.consistent.internal.storage.BatchChain.MAX_BATCH_BYTES;
+
 import io.gossip.consistent.internal.message.StorageCodec;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.transport.internal.environment.Disk;
@@ -12,7 +18,6 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +33,7 @@ final class BatchFile implements Closeable {
         LOG("GOSSIPRL"),
         BACKUP("GOSSIPBK");
 
-        private final long magic;
+        final long magic;
 
         Kind(String magic) {
             this.magic =
@@ -45,21 +50,12 @@ final class BatchFile implements Closeable {
         }
     }
 
-    private static final int FORMAT = 1;
-    private static final int PAGE_BYTES = 4_096;
-    private static final int HEADER_BYTES = 20;
-    private static final int FIRST_BATCH = 3 * PAGE_BYTES;
-    private static final int BATCH_HEADER_BYTES = 8;
-    private static final int BATCH_BYTES = 256 << 10;
-    private static final int MAX_BATCH_BYTES = 64 << 20;
-
     /** The flush of a small append may have to wait for all that another file has left unflushed. */
     private static final int MAX_UNFLUSHED_BYTES = 8 << 20;
 
     private final Path path;
     private final Disk.File file;
-    private int headerChecksum;
-    private int lastChecksum;
+    private final BatchChain chain = new BatchChain();
     private long length = FIRST_BATCH;
     private long stateEnd = FIRST_BATCH;
     private long flushedLength;
@@ -73,13 +69,7 @@ final class BatchFile implements Closeable {
 
     /** Writes the start of a new file, which counts as damaged until it is {@linkplain #seal sealed}. */
     void begin(Kind kind, long salt, List<StoredRecord> records) throws IOException {
-        ByteBuffer header = ByteBuffer.allocate(FIRST_BATCH)
-                .putLong(kind.magic)
-                .putInt(FORMAT)
-                .putLong(salt);
-        headerChecksum = checksum(header.slice(0, HEADER_BYTES));
-        lastChecksum = headerChecksum;
-        file.write(header.putInt(headerChecksum).clear(), 0);
+        file.write(chain.header(kind.magic, salt), 0);
         append(records);
         stateEnd = length;
     }
@@ -89,14 +79,8 @@ final class BatchFile implements Closeable {
             if (length - flushedLength > MAX_UNFLUSHED_BYTES) {
                 force();
             }
-            byte[] batch = StorageCodec.encode(rest, BATCH_BYTES);
-            if (batch.length > MAX_BATCH_BYTES) {
-                throw new IOException("a batch has " + batch.length + " bytes, but the limit is " + MAX_BATCH_BYTES);
-            }
-            lastChecksum = batchChecksum(batch);
-            ByteBuffer bytes = ByteBuffer.allocate(BATCH_HEADER_BYTES + batch.length);
-            file.write(
-                    bytes.putInt(batch.length).putInt(lastChecksum).put(batch).flip(), length);
+            ByteBuffer bytes = chain.batch(rest);
+            file.write(bytes, length);
             length += bytes.capacity();
         }
     }
@@ -121,8 +105,7 @@ final class BatchFile implements Closeable {
     }
 
     private void writeMark() throws IOException {
-        ByteBuffer mark = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
-        file.write(mark.putLong(length).putInt(markChecksum(length)).flip(), markOffset(olderMark));
+        file.write(chain.mark(length), BatchChain.markOffset(olderMark));
         olderMark = 1 - olderMark;
     }
 
@@ -137,8 +120,9 @@ final class BatchFile implements Closeable {
      * @throws DamagedFileException after the reader has received the records before the damage
      */
     void read(Kind kind, Consumer<StoredRecord> reader) throws IOException {
-        long size = file.size();
-        readHeader(kind, size);
+        ByteBuffer header = bytesAt(0, FIRST_BATCH);
+        long size = file.size(); // after the marks, because the file of a running member grows
+        readHeader(kind, header, size);
         for (byte[] batch = nextBatch(size); batch != null; batch = nextBatch(size)) {
             long end = length + BATCH_HEADER_BYTES + batch.length;
             try {
@@ -170,11 +154,8 @@ final class BatchFile implements Closeable {
         }
     }
 
-    private void readHeader(Kind kind, long size) throws IOException {
-        ByteBuffer header = bytesAt(0, FIRST_BATCH);
-        headerChecksum = checksum(header.slice(0, HEADER_BYTES));
-        lastChecksum = headerChecksum;
-        if (headerChecksum != header.getInt(HEADER_BYTES)) {
+    private void readHeader(Kind kind, ByteBuffer header, long size) throws IOException {
+        if (!chain.acceptHeader(header)) {
             throw new DamagedFileException(path, size == 0 ? "it is empty" : "its header is invalid");
         }
         if (header.getLong() != kind.magic) {
@@ -191,8 +172,8 @@ final class BatchFile implements Closeable {
             throw new DamagedFileException(path, "it has only " + size + " bytes");
         }
         for (int mark = 0; mark < 2; mark++) {
-            long marked = header.getLong(markOffset(mark));
-            if (marked > flushedLength && header.getInt(markOffset(mark) + Long.BYTES) == markChecksum(marked)) {
+            long marked = chain.markedLength(header, mark);
+            if (marked > flushedLength) {
                 flushedLength = marked;
                 olderMark = 1 - mark;
             }
@@ -206,12 +187,7 @@ final class BatchFile implements Closeable {
             return null;
         }
         byte[] batch = bytesAt(length + BATCH_HEADER_BYTES, count).array();
-        int checksum = header.getInt();
-        if (checksum != batchChecksum(batch)) {
-            return null;
-        }
-        lastChecksum = checksum;
-        return batch;
+        return chain.acceptBatch(batch, header.getInt()) ? batch : null;
     }
 
     /** Makes all that was read durable, and cuts off the rest. A flush alone would skip the pages whose flush has failed before. */
@@ -246,33 +222,5 @@ final class BatchFile implements Closeable {
             throw new ReadException(path, position, e);
         }
         return bytes.clear();
-    }
-
-    private static int markOffset(int mark) {
-        return (1 + mark) * PAGE_BYTES;
-    }
-
-    private int markChecksum(long marked) {
-        return checksum(ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
-                .putInt(headerChecksum)
-                .putLong(marked)
-                .flip());
-    }
-
-    private int batchChecksum(byte[] batch) {
-        return checksum(
-                ByteBuffer.allocate(2 * Integer.BYTES)
-                        .putInt(lastChecksum)
-                        .putInt(batch.length)
-                        .flip(),
-                ByteBuffer.wrap(batch));
-    }
-
-    private static int checksum(ByteBuffer... parts) {
-        CRC32C checksum = new CRC32C();
-        for (ByteBuffer part : parts) {
-            checksum.update(part);
-        }
-        return (int) checksum.getValue();
     }
 }

@@ -34,6 +34,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Entries;
 import io.gossip.consistent.internal.state.StateMachineOperation.Get;
 import io.gossip.consistent.internal.state.StateMachineOperation.GetCounter;
+import io.gossip.consistent.internal.state.StateMachineOperation.GetPosition;
 import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineOperation.LockStatus;
 import io.gossip.consistent.internal.state.StateMachineOperation.NextPage;
@@ -48,6 +49,7 @@ import io.gossip.consistent.internal.state.StateMachineResponse;
 import io.gossip.consistent.internal.state.StateMachineResponse.Done;
 import io.gossip.consistent.internal.state.StateMachineResponse.FirstPage;
 import io.gossip.consistent.internal.state.StateMachineResponse.LaterPage;
+import io.gossip.consistent.internal.state.StateMachineResponse.LockToken;
 import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
 import io.gossip.consistent.internal.state.StateMachineResponse.StateFull;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
@@ -102,6 +104,8 @@ final class GoldenMessages {
         golden.call("entries-unpaged", new Entries("map", Paging.NONE));
         golden.call("dropZeros", new DropZeros(1_000));
         golden.reply("dropZeros", new Done());
+        golden.call("getPosition", new GetPosition());
+        golden.reply("getPosition", new LockToken(1_000));
         return Collections.unmodifiableMap(golden.messages);
     }
 

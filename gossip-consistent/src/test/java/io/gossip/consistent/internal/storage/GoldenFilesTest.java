@@ -166,6 +166,28 @@ class GoldenFilesTest {
     }
 
     @Test
+    void aDownloadHasTheBytesOfAFile() throws IOException {
+        List<StateMachineSnapshotEntry> large = List.of(new MapEntry("m", "k", "ü".repeat(200_000), 0));
+        Backup batches = new Backup(
+                "shop", new StoredGroup("g", List.of(), List.of(), null, true), 1, List.of(large, ITEMS, large, large));
+        CrashingDisk disk = new CrashingDisk();
+        batches.write(disk, Path.of("backup"), 42);
+
+        assertThat(downloaded(BACKUP)).isEqualTo(golden("golden-backup-1.bin"));
+        assertThat(downloaded(batches)).isEqualTo(disk.bytes("backup"));
+        assertThat(Backup.read(disk, Path.of("backup"))).isEqualTo(batches);
+    }
+
+    private static byte[] downloaded(Backup backup) {
+        BackupEncoder encoder = new BackupEncoder(backup, 42);
+        ByteBuffer file = ByteBuffer.allocate((int) encoder.length());
+        for (byte[] piece = encoder.next(); piece != null; piece = encoder.next()) {
+            file.put(piece);
+        }
+        return file.array();
+    }
+
+    @Test
     void refusesALaterFormatAndABackupInPlaceOfTheLog() throws IOException {
         ByteBuffer later = ByteBuffer.wrap(golden("golden-log-1.bin")).putInt(8, 2);
         CRC32C checksum = new CRC32C();
