@@ -21,6 +21,8 @@ final class ElectionWorkarounds {
      * It also allows for the flushes of the votes.
      *
      * <p><b>Upstream behaviour:</b> the timeout varies by a tenth. On a slow network, candidates split the vote again and again.
+     *
+     * <p><b>Report:</b> docs/internals/microraft.md#candidates-split-the-vote-many-times-on-a-slow-network
      */
     static long delayMillis(Runnable task, long requestedMillis, long diskDelayMillis, RaftState state, Random random) {
         if (!(task instanceof LeaderElectionTimeoutTask)) {
@@ -35,6 +37,8 @@ final class ElectionWorkarounds {
      * Moves a node to the term of a voter that has rejected its pre-vote as outdated.
      *
      * <p><b>Upstream behaviour:</b> the node keeps its term. If it has the best log and the others need its vote, no candidate can win.
+     *
+     * <p><b>Report:</b> docs/internals/microraft.md#a-rejected-pre-vote-does-not-update-the-term
      */
     static void adoptTerm(PreVoteResponse response, RaftNodeImpl node) {
         RaftState state = node.state();
@@ -51,6 +55,8 @@ final class ElectionWorkarounds {
      * <p><b>Upstream behaviour:</b> a learner receives entries at once. If the leader then dies, the learner may have the best log,
      * but cannot be elected. A voter that holds the learner's uncommitted promotion from an earlier term needs its vote and does not
      * get it, and that voter in turn rejects the others.
+     *
+     * <p><b>Report:</b> docs/internals/microraft.md#a-learner-with-the-best-log-blocks-every-election
      */
     static boolean isTooEarlyFor(RaftEndpoint member, RaftState leader) {
         if (leader.isVotingMember(member)) {

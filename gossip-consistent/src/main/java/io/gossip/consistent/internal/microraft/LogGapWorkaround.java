@@ -14,6 +14,8 @@ import java.lang.reflect.Field;
  * <p><b>Correction:</b> MicroRaft notifies its store just before that loop, when the snapshot is complete and uncommitted membership
  * changes are reverted. This class then puts the ring into the state in which the loop would leave it. The ring is private, and no
  * method of the log advances it without the loop.
+ *
+ * <p><b>Report:</b> docs/internals/microraft.md#installing-a-snapshot-takes-time-in-proportion-to-its-index
  */
 final class LogGapWorkaround {
     private final ArrayRingbuffer<?> ring;
