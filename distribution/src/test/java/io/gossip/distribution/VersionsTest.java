@@ -79,6 +79,8 @@ class VersionsTest {
         String base = SourceTree.read(SourceTree.path("deploy/kubernetes/base/kustomization.yaml"));
         assertThat(Manifests.tree(base).path("images").path(0).path("newTag").asString())
                 .isEqualTo(SourceTree.version());
+        String shop = SourceTree.read(SourceTree.path("deploy/shop/kustomization.yaml"));
+        assertThat(found("/gossip, newTag: ([^}]+)}", shop)).containsExactly(SourceTree.version());
     }
 
     private static Set<String> modulesWithAnApi() throws IOException {

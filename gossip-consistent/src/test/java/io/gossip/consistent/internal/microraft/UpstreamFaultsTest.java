@@ -80,7 +80,8 @@ class UpstreamFaultsTest {
         group.run(5, "ab");
 
         assertThat(group.leaders()).isEqualTo("ab");
-        assertThat(group.node('a').getTerm().getTerm()).isEqualTo(group.node('b').getTerm().getTerm());
+        assertThat(group.node('a').getTerm().getTerm())
+                .isEqualTo(group.node('b').getTerm().getTerm());
     }
 
     @Test
@@ -96,7 +97,8 @@ class UpstreamFaultsTest {
 
         CompletableFuture<Ordered<List<?>>> read =
                 group.node('a').query("read", QueryPolicy.LEADER_LEASE, Optional.empty(), Optional.empty());
-        assertThat(group.settled(read)).isCompletedWithValueMatching(stale -> stale.getResult().isEmpty());
+        assertThat(group.settled(read))
+                .isCompletedWithValueMatching(stale -> stale.getResult().isEmpty());
     }
 
     @Test
