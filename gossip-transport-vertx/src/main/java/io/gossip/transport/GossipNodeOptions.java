@@ -1237,6 +1237,23 @@ public class GossipNodeOptions {
         return set(CONSISTENT_DATA_DIR, value);
     }
 
+    /** {@return whether a durable voter that stops keeps its vote} */
+    public boolean isKeepVote() {
+        return values.get(KEEP_VOTE);
+    }
+
+    /**
+     * Sets whether a voter that stops keeps its vote and its log, unless a durable member replaces it. Any two of three voters can
+     * then resume the group, but two that have stopped end its quorum. It applies while all three voters have a
+     * {@linkplain #setConsistentDataDir directory}, and all data members have this setting. A change needs a restart.
+     *
+     * @param value false by default; the {@linkplain #setDefaults defaults} 0.6 select true
+     * @return these options
+     */
+    public GossipNodeOptions setKeepVote(boolean value) {
+        return set(KEEP_VOTE, value);
+    }
+
     /** {@return whether SYN-ACK and ACK messages are accepted only from recently contacted addresses} */
     public boolean isSolicitedAnswersOnly() {
         return values.get(SOLICITED_ANSWERS_ONLY);

@@ -28,6 +28,7 @@ class DefaultsTest {
                         node-left-delay=60000
                         bootstrap-wait=120000
                         exit-handover=true
+                        keep-vote=true
                         pause-timeout=16000
                         """.lines().toList());
     }

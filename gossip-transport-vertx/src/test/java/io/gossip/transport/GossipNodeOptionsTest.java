@@ -85,6 +85,7 @@ class GossipNodeOptionsTest {
             .put("bootstrapTimeoutMillis", "never")
             .put("startHold", "seeds")
             .put("exitHandover", true)
+            .put("keepVote", true)
             .put("bootstrapWaitMillis", 31_000L)
             .put("liteMember", true)
             .put("quorumRecovery", "available")
