@@ -124,6 +124,15 @@ final class Faults {
         });
     }
 
+    /** {@return whether the node of a process was stalled within some running time before a time} A pause or a suspend does not count. */
+    boolean hasJustStalled(Life life, double time, long runningMillis) {
+        Predicate<Action> stopsProcess = action -> action == Action.PAUSE || action == Action.SUSPEND;
+        return history.disturbances.stream()
+                .filter(fault -> fault.step().action() == Action.STALL_NODE && fault.hits(life) && fault.from() < time)
+                .anyMatch(stall -> time - stall.to() - frozenMillis(List.of(life), stopsProcess, stall.to(), time, 0)
+                        < runningMillis);
+    }
+
     /** {@return since when a link of a process has been slow at a time, so that a transfer may still go on; that time if none is} */
     double slowSince(Life life, double time) {
         return history.lives.stream()

@@ -58,7 +58,7 @@ final class Groups {
 
     private boolean reaches(Life member, Group.Voters voters, Predicate<Life> runs, double from, double to) {
         List<Life> near = voters.all().stream()
-                .filter(voter -> runs.test(voter) && faults.areConnected(member, voter, from, to))
+                .filter(voter -> runs.test(voter) && canTalk(member, voter, from, to))
                 .toList();
         return IntStream.range(0, 1 << near.size())
                 .mapToObj(omitted -> near.stream()
@@ -66,14 +66,17 @@ final class Groups {
                         .toList())
                 .anyMatch(some -> voters.haveMajority(some::contains)
                         && some.stream()
-                                .allMatch(one ->
-                                        some.stream().allMatch(other -> faults.areConnected(one, other, from, to))));
+                                .allMatch(one -> some.stream().allMatch(other -> canTalk(one, other, from, to))));
+    }
+
+    private boolean canTalk(Life one, Life other, double from, double to) {
+        return faults.areConnected(one, other, from, to) && !joins.areUndiscoverable(one, other, from, to);
     }
 
     /** {@return why a member may be unable to use consistent data at some time in an interval} */
     @Nullable
     Reason forOutage(Life member, double from, double to) {
-        if (hasRivals(from) || hasRivals(to)) {
+        if ((hasRivals(from) || hasRivals(to)) && !isInOnlyWorkingGroup(member, from, to)) {
             return Reason.RIVALS;
         }
         for (Group group : history.groups.values()) {
@@ -96,6 +99,24 @@ final class Groups {
         return leader != null
                 && (faults.isBroken(leader, member, from, to, isPartial)
                         || !voters.haveMajority(voter -> !faults.isBroken(leader, voter, from, to, isPartial)));
+    }
+
+    /** The members of a group that works go on beside a rival without a quorum. A stored replica stays parked beside one that has ever had one. */
+    private boolean isInOnlyWorkingGroup(Life member, double from, double to) {
+        Group own = member.groupAt(from);
+        if (own == null || !own.equals(member.groupAt(to)) || !hasMajority(own, member, from, to)) {
+            return false;
+        }
+        double since = (history.hasDisks ? own.born : from) - SETTLE_MILLIS;
+        return history.groups.values().stream().noneMatch(other -> !other.equals(own) && hadQuorum(other, since, to));
+    }
+
+    /** {@return whether a majority of a group's voters may have run in it at some time in an interval} */
+    private static boolean hadQuorum(Group group, double from, double to) {
+        return group.born <= to
+                && group.votersDuring(from, to).stream()
+                        .anyMatch(voters -> voters.haveMajority(voter -> group.has(voter, from)
+                                || voter.groups.tailMap(from).containsValue(group)));
     }
 
     boolean hasRivals(double time) {
@@ -196,15 +217,14 @@ final class Groups {
                                 && faults.areConnected(life, crashed, time - FORMATION_MILLIS, time));
     }
 
-    /** {@return whether a group continues one of two voters, of which the other has ended} Every write needed its founder. */
+    /** {@return whether a group continues one of two voters, of which the other has ended} Its founder was in every quorum. */
     static boolean isLossless(Group group) {
         if (group.parent == null) {
             return false;
         }
         Group.Voters voters = group.parent.votersAt(group.born);
         return voters.all().size() == 2
-                && voters.committed().equals(voters.latest())
-                && voters.committed().contains(group.founder)
+                && !voters.haveMajority(voter -> !voter.equals(group.founder))
                 && isLost(group.parent, group.born)
                 && group.parent.copied.containsKey(group.founder);
     }

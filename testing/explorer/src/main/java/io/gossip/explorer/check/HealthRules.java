@@ -15,7 +15,7 @@ final class HealthRules {
 
     private static final long DEAD_MILLIS = UNREADY_MILLIS + 2_000;
 
-    /** The time that a loop gets to run its timers after a stall. */
+    /** The running time that a loop gets to run its timers after a stall. */
     private static final long THAW_MILLIS = 100;
 
     private HealthRules() {}
@@ -64,10 +64,7 @@ final class HealthRules {
             Life life = probe.life();
             double time = probe.time();
             verdict.check(
-                    probe.isAlive()
-                            || faults.frozenMillis(
-                                            List.of(life), Action.STALL_NODE::equals, time - THAW_MILLIS, time, 0)
-                                    > 0,
+                    probe.isAlive() || faults.hasJustStalled(life, time, THAW_MILLIS),
                     () -> probe + ", although its node was running");
             if (!probe.isReady() && time < life.leaving) {
                 boolean hasBeenReady = life.passedReadiness < time;

@@ -9,6 +9,7 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.transport.StartHold;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The members that a new member could find through its seed nodes, and how long its settings make it wait for them. */
@@ -89,6 +90,34 @@ final class JoinExemptions {
         return history.seedAddresses.isEmpty()
                 ? !faults.hasLookupFault(Math.min(seeker.started, other.started), time)
                 : history.seedAddresses.contains(other.address);
+    }
+
+    /** {@return whether two durable members had not met when an interval began, and neither their directories nor a seed node led them to each other} */
+    boolean areUndiscoverable(Life one, Life other, double from, double to) {
+        if (!history.hasDisks
+                || one.equals(other)
+                || one.meeting(other) <= from
+                || (keptAddress(one) && keptAddress(other))) {
+            return false;
+        }
+        if (history.plainSeed == null && history.seedAddresses.isEmpty()) {
+            return faults.hasLookupFault(from, to);
+        }
+        return Stream.concat(
+                        Stream.ofNullable(history.plainSeed),
+                        history.lives.stream().filter(life -> history.seedAddresses.contains(life.address)))
+                .noneMatch(seed -> seed.started <= Math.max(from, Math.max(one.started, other.started))
+                        && seed.leaving > to
+                        && !faults.areSeparated(one, seed, from, to)
+                        && !faults.areSeparated(other, seed, from, to));
+    }
+
+    private boolean keptAddress(Life life) {
+        return history.lives.stream()
+                .filter(earlier -> earlier.member == life.member && earlier.ended <= life.started)
+                .reduce((older, newer) -> newer)
+                .filter(last -> last.address.equals(life.address))
+                .isPresent();
     }
 
     /** {@return whether a new member reached a seed node that was in contact with another member} */

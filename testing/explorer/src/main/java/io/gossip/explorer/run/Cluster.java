@@ -136,9 +136,17 @@ final class Cluster {
                 .toList();
     }
 
-    /** Starts a member, and returns false if it is still running. */
+    private boolean isEarlySpare(int number) {
+        return scenario.has(Trait.LATE_SPARES)
+                && scenario.hasConsistentData()
+                && number > scenario.size()
+                && !Scenario.isWorker(number)
+                && history.groups.isEmpty();
+    }
+
+    /** Starts a member, and returns false if it is still running, or may not start yet. */
     boolean start(int number, boolean isElsewhere) {
-        if (number == 0 || running.containsKey(number)) {
+        if (number == 0 || running.containsKey(number) || isEarlySpare(number)) {
             return false;
         }
         if (isElsewhere && (number != 1 || history.seedAddresses.isEmpty())) {

@@ -44,6 +44,7 @@ final class HarshScenario extends RandomScenario {
         super(randomSeed);
         int size = size(SIZES);
         begin(size, size == 1 ? Seeds.FIRST : pick(List.of(Seeds.values())), !oneIn(4));
+        scenario = scenario.with(Trait.LATE_SPARES);
         if (!hasDisks()) {
             sometimes(8, Trait.AVAILABLE_RECOVERY);
         }

@@ -9,6 +9,8 @@ public enum Trait {
      * previous one is over. The run enforces this, so a scenario stays ordinary when steps are removed.
      */
     ORDINARY,
+    /** No further data member starts before the first bootstrap, because the manual warns that too many of them can form two groups. */
+    LATE_SPARES,
     /** Clients use all kinds of operation, at a rate that follows the events. */
     FULL_WORKLOAD,
     /** Members share a secret. Keys and nonces stay random, so the traces of two runs differ. */

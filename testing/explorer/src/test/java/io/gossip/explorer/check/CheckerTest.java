@@ -20,6 +20,7 @@ import io.gossip.explorer.history.Hold;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import io.gossip.transport.QuorumRecovery;
@@ -661,6 +662,69 @@ class CheckerTest {
 
         disturb(Action.ISOLATE, 3, 0, 50, 4);
         assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
+    }
+
+    @Test
+    void aRivalExcusesAnOutageOnlyInAGroupThatIsNotTheOnlyOneWithAQuorum() {
+        Life four = start(4, 10);
+        Life five = start(5, 10);
+        found("rival", 11, null, four, five);
+        fail(one, 100, MAP_GET, null);
+        assertExcused(Checker.AVAILABILITY, Reason.RIVALS);
+
+        end(five, 90, Ending.CRASHED);
+        assertExcused(Checker.AVAILABILITY, Reason.RIVALS);
+
+        end(five, 50, Ending.CRASHED);
+        assertFails(Checker.AVAILABILITY);
+
+        history.operations.clear();
+        fail(four, 100, MAP_GET, null);
+        assertExcused(Checker.AVAILABILITY, Reason.RIVALS);
+    }
+
+    @Test
+    void durableVotersAtNewAddressesAreNoMajorityUntilASeedNodeCanIntroduceThem() {
+        history.hasDisks = true;
+        List.of(one, two, three).forEach(voter -> end(voter, 40, Ending.CRASHED));
+        Life moved = startAlone(4, 45);
+        Life other = startAlone(5, 45);
+        first.voters.put(46_000.0, new Group.Voters(Set.of(moved, other, three), Set.of(moved, other, three), null));
+        List.of(moved, other).forEach(voter -> voter.groups.put(46_000.0, first));
+        fail(moved, 51, MAP_GET, null);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.STALE_LOOKUPS, 1, 0, 30, 30);
+        assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
+
+        other.met.put(moved, 46_000.0);
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
+    void aRecoveryIsLosslessOnlyIfItsFounderWasInEveryQuorum() {
+        end(two, 50, Ending.CRASHED);
+        end(three, 5, Ending.STOPPED);
+        first.voters.put(5_000.0, new Group.Voters(Set.of(one), Set.of(one, two), one));
+        found("recovered", 52, first, one);
+        assertPasses(Checker.SUCCESSION);
+
+        first.voters.put(5_000.0, new Group.Voters(Set.of(one, two, three), Set.of(one, two), one));
+        assertFails(Checker.SUCCESSION);
+    }
+
+    @Test
+    void aNodeGetsOnlyRunningTimeToRecoverFromAStall() {
+        disturb(Action.STALL_NODE, 1, 0, 40, 10);
+        history.probes.add(new Probe(one, 55_001, false, true, false, List.of()));
+        disturb(Action.STALL_APPLICATION, 1, 0, 45, 10);
+        assertFails(Checker.HEALTH_UP);
+
+        disturb(Action.PAUSE, 1, 0, 45, 10);
+        assertPasses(Checker.HEALTH_UP);
+
+        history.probes.add(new Probe(one, 55_101, false, true, false, List.of()));
+        assertFails(Checker.HEALTH_UP);
     }
 
     @Test

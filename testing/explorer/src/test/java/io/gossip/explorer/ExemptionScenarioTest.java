@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static io.gossip.explorer.Expect.passes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.run.Outcome;
+import io.gossip.explorer.run.Runner;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import io.gossip.explorer.scenario.Trait;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs at the edge of a rule, in which the members do all that they can. */
+@Tag("slow")
+class ExemptionScenarioTest {
+    private static Scenario durable(Seeds seeds) {
+        return Scenario.of(1, 3, seeds).with(Trait.DISKS).startAll().sleep(6_000);
+    }
+
+    private static void assertResumesByItself(Scenario scenario) {
+        Outcome outcome = passes(scenario, Checker.RECOVERY);
+
+        assertThat(outcome.exemptions()).contains(Reason.NO_MAJORITY).doesNotContain(Reason.OPERATOR);
+        assertThat(outcome.history().groups).hasSize(1);
+    }
+
+    @Test
+    void votersAtNewAddressesResumeWhenTheSeedNameIsUpdated() {
+        assertResumesByItself(durable(Seeds.NAME)
+                .staleLookups(1, 15_000)
+                .powerOff(1)
+                .powerOff(2)
+                .powerOff(3)
+                .startElsewhere(1)
+                .startElsewhere(2));
+    }
+
+    @Test
+    void votersAtNewAddressesResumeWhenTheOnlySeedNodeWakes() {
+        assertResumesByItself(durable(Seeds.FIRST)
+                .suspend(1, 15_000)
+                .powerOff(2)
+                .powerOff(3)
+                .startElsewhere(2)
+                .startElsewhere(3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStallThatEndsInAFrozenProcessMayFailTheNextProbe(boolean isSuspended) {
+        Scenario stalled = Scenario.of(1, 1, Seeds.FIRST)
+                .withoutConsistentData()
+                .startAll()
+                .sleep(2_000)
+                .stallNode(1, 8_000)
+                .sleep(7_000);
+        Scenario scenario = isSuspended ? stalled.suspend(1, 3_000) : stalled.pause(1, 3_000);
+
+        // Either loop may be the first to run again.
+        assertThat(LongStream.rangeClosed(1, 20)
+                        .mapToObj(seed -> passes(scenario.withRandomSeed(seed), Checker.HEALTH_UP)
+                                .history())
+                        .anyMatch(history -> history.probes.stream()
+                                .anyMatch(probe -> !probe.isAlive()
+                                        && probe.time()
+                                                >= history.disturbances.get(1).to())))
+                .isTrue();
+    }
+
+    @Test
+    void aPairRecoversWhileThePromotionOfItsSecondVoterIsUncommitted() {
+        Scenario joining = Scenario.of(1, 2, Seeds.ALL)
+                .startAll()
+                .sleep(6_000)
+                .stop(2)
+                .awaitEnd(2)
+                .delay(2, 200, 10_000)
+                .start(2);
+        History undisturbed = Runner.run(joining).history();
+        double started = undisturbed.lives.get(2).started;
+        double promoted = List.copyOf(undisturbed.groups.values()).get(0).voters.tailMap(started).entrySet().stream()
+                .filter(voters -> isChanging(voters.getValue()))
+                .mapToDouble(Map.Entry::getKey)
+                .findFirst()
+                .orElseThrow();
+
+        Outcome outcome =
+                passes(joining.sleep((long) (promoted - started)).kill(2).start(2), Checker.SUCCESSION);
+
+        List<Group> groups = List.copyOf(outcome.history().groups.values());
+        assertThat(groups).hasSize(2);
+        assertThat(isChanging(groups.get(0).votersAt(groups.get(1).born))).isTrue();
+        assertThat(outcome.verdict(Checker.LINEARIZABILITY).exempt()).isZero();
+    }
+
+    private static boolean isChanging(Group.Voters voters) {
+        return !voters.committed().equals(voters.latest());
+    }
+
+    @Test
+    void onlySparesThatStartBeforeTheFirstBootstrapCanFormASecondGroupAtOnce() {
+        Scenario scenario = Scenario.of(1, 2, Seeds.PLAIN_NODE)
+                .startAll()
+                .split(2, 10_000)
+                .start(3)
+                .start(4);
+
+        assertThat(Runner.run(scenario).history().groups.size()).isGreaterThan(1);
+        assertThat(passes(scenario.with(Trait.LATE_SPARES), Checker.SUCCESSION).history().groups)
+                .hasSize(1);
+    }
+}
