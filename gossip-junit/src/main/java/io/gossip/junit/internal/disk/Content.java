@@ -42,11 +42,23 @@ final class Content {
         return version;
     }
 
+    long storedSize() {
+        return storedSize;
+    }
+
     int read(ByteBuffer target, long position) {
+        return read(cached, size, target, position);
+    }
+
+    void readStored(ByteBuffer target, long position) {
+        read(stored, storedSize, target, position);
+    }
+
+    private static int read(List<byte[]> sectors, long size, ByteBuffer target, long position) {
         long next = position;
         while (target.hasRemaining() && next < size) {
             int count = (int) Math.min(size - next, Math.min(target.remaining(), SECTOR - offset(next)));
-            target.put(get(cached, index(next)), offset(next), count);
+            target.put(get(sectors, index(next)), offset(next), count);
             next += count;
         }
         return (int) (next - position);

@@ -25,6 +25,11 @@ final class Entries {
         return versions.get(versions.size() - 1);
     }
 
+    /** {@return the entries as of the last flush} */
+    Map<String, Inode> flushed() {
+        return versions.get(0);
+    }
+
     void change(Consumer<Map<String, Inode>> change) {
         Map<String, Inode> next = new TreeMap<>(current());
         change.accept(next);

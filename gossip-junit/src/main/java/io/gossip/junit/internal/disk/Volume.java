@@ -110,6 +110,19 @@ public final class Volume {
         return bytes.array();
     }
 
+    /** {@return the file whose flushed name is a path at this time; null if there is none} Looking changes nothing. */
+    public @Nullable FlushedFile flushed(Path file, long nowNanos) {
+        complete(nowNanos);
+        Inode inode = root;
+        for (Path name : absolute(file)) {
+            inode = inode.present().entries().flushed().get(name.toString());
+            if (inode == null) {
+                return null;
+            }
+        }
+        return new FlushedFile(inode);
+    }
+
     /** Creates or replaces a file durably, with its directories. Null deletes it. */
     public void write(Path file, byte @Nullable [] bytes) {
         settle();

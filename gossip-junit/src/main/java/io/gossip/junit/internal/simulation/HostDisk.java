@@ -3,10 +3,12 @@ package io.gossip.junit.internal.simulation;
 
 import io.gossip.junit.Fault;
 import io.gossip.junit.TestDisk;
+import io.gossip.junit.internal.disk.FlushedFile;
 import io.gossip.junit.internal.disk.Volume;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The disk of a {@link Host}: its faults, and its files as an operator sees them. */
 public final class HostDisk implements TestDisk {
@@ -82,6 +84,11 @@ public final class HostDisk implements TestDisk {
     /** {@return the content of a file} */
     public byte[] read(String file) {
         return volume.read(Path.of(file));
+    }
+
+    /** {@return what a power cut would certainly leave of a file now; null if its name is not flushed} */
+    public @Nullable FlushedFile flushed(Path file) {
+        return volume.flushed(file, host.machine().nanoTime());
     }
 
     /** Creates or replaces a file durably, with its directories. */

@@ -182,6 +182,11 @@ public final class Member {
         return result.future();
     }
 
+    /** Sets the observer that runs, outside the member, whenever one of its event loops has had a turn. It must not advance the time. */
+    public void afterEachTurn(Runnable observer) {
+        process.afterEachTurn(observer);
+    }
+
     /**
      * Stops the member gracefully, as a shutdown hook does at SIGTERM: it closes Vert.x, and then the process ends. A member that is not
      * ready has no such hook yet, and ends at once.

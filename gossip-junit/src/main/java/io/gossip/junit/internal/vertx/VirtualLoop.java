@@ -179,6 +179,7 @@ final class VirtualLoop extends AbstractScheduledEventExecutor implements EventL
             return;
         }
         thread.runAs(this, this::work);
+        process.turnEnded(role);
         isAwake = false;
         if (!tasks.isEmpty()) {
             wakeAfter(leadNanos() > 0 ? 0 : TimeUnit.MILLISECONDS.toNanos(1));

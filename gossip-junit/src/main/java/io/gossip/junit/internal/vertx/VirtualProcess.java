@@ -29,6 +29,7 @@ public final class VirtualProcess {
     /** Each role appears once for every fault that freezes it. */
     private final List<Role> frozen = new ArrayList<>();
 
+    private Runnable afterTurn = () -> {};
     private int channelIds;
     private volatile boolean hasEnded;
 
@@ -85,6 +86,17 @@ public final class VirtualProcess {
     /** Runs a task as a new thread of this process would. */
     public void startThread(Runnable task) {
         otherThreads.execute(task);
+    }
+
+    /** Sets the observer that runs whenever an event loop of this process has had a turn. */
+    public void afterEachTurn(Runnable observer) {
+        afterTurn = observer;
+    }
+
+    void turnEnded(Role role) {
+        if (role != Role.WORKER && !hasEnded) {
+            afterTurn.run();
+        }
     }
 
     /** Freezes all threads, and returns the action that ends this fault. */

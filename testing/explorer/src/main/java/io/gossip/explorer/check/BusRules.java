@@ -6,7 +6,9 @@ import io.gossip.explorer.history.BusMessage;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Subscription;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,26 @@ final class BusRules {
                             reason,
                             () -> message + " and was lost, although there was " + owed.get(0));
                 }
+            }
+        }
+        return verdict;
+    }
+
+    /** After a fault, a retired connection may deliver its messages after those of its successor. */
+    static Verdict checkOrder(History history, Exemptions exemptions) {
+        Verdict verdict = new Verdict();
+        for (Subscription consumer : history.subscriptions) {
+            Map<Life, Integer> latest = new HashMap<>();
+            for (Subscription.Arrival arrival : consumer.arrivals) {
+                BusMessage message = history.messages.get(arrival.number());
+                int highest = latest.merge(message.life, arrival.number(), Math::max);
+                verdict.judge(
+                        highest == arrival.number(),
+                        Harm.BROKEN_INVARIANT,
+                        Reason.CUT_OFF.when(exemptions
+                                .faults()
+                                .isBroken(message.life, consumer.life, message.sent, arrival.time(), fault -> true)),
+                        () -> message + ", but at " + consumer.life + " only after " + history.messages.get(highest));
             }
         }
         return verdict;

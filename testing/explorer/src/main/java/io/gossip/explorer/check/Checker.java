@@ -37,6 +37,8 @@ public enum Checker {
     RECOVERY,
     /** A plain message arrives at most once, and over a working link exactly once, while consumers come and go. */
     EVENT_BUS,
+    /** Over a working link, a consumer gets the plain messages of one sender in their order. */
+    BUS_ORDER,
     /** A member that pauses for less than the sender's {@code pause-timeout} gets every publication. */
     PAUSED_DELIVERY,
     /** {@code nodeLeft} follows a leave or a kill at once, and any end within a bound. For a running member, it waits for {@code node-left-delay}. */
@@ -52,11 +54,53 @@ public enum Checker {
     /** Only a stalled node fails liveness. A member that has been ready is not held, and an ordinary rollout goes on after its fault. */
     HEALTH_UP,
     /** No exception escapes from a task of a member, and no member logs a bug of its own. */
-    EXCEPTIONS;
+    EXCEPTIONS,
+
+    // The remaining rules are the invariants of the protocols.
+
+    /** A term has at most one leader, and a majority of its voters has voted for it. */
+    ELECTION_SAFETY,
+    /** A voter votes for one candidate in a term, also across restarts. */
+    ONE_VOTE,
+    /** A leader never drops or replaces one of its entries. */
+    LEADER_APPEND_ONLY,
+    /** Two logs with an entry of the same index and term are equal up to it. */
+    LOG_MATCHING,
+    /** A leader has all entries that were committed in earlier terms. */
+    LEADER_COMPLETENESS,
+    /** A leader commits only up to an entry of its own term that a majority of the voters has acknowledged. */
+    COMMIT_QUORUM,
+    /** All replicas apply the same entry at an index, and none drops it. */
+    STATE_MACHINE_SAFETY,
+    /** Replicas that have applied the same entries have the same state, also after a snapshot or a restart. */
+    EQUAL_STATES,
+    /** The term and the commit index of a running replica never fall. */
+    MONOTONICITY,
+    /** A replica resumes with the term, the vote and the entries that it has revealed. */
+    RESUMPTION,
+    /** A durable replica reveals no term, vote, acknowledgement, commit, reply or grant before it is flushed. */
+    FLUSH_FIRST,
+    /** A successful reply covers all that the group had committed when the request arrived, and the request's own entry. */
+    FRESH_REPLIES,
+    /** A member trusts its session for at most nine tenths of a lease from the arrival of a request that was confirmed. */
+    HOLDER_LEASE,
+    /** The group keeps a session for a whole lease from the arrival of each request that it has confirmed. */
+    LEADER_LEASE,
+    /** A member is held, serves, drains and leaves in that order, and its replica does nothing after the leave. */
+    LIFE_CYCLE,
+    /** No member is certain that a process has ended which runs and has not left. */
+    CERTAIN_ENDS,
+    /** A member's copy of a session never goes back to an earlier version, and never vanishes without a removal. */
+    MAP_VERSIONS,
+    /** A member whose version vector covers a write to a session has that write or a later one. */
+    VERSION_VECTORS,
+    /** Raft messages and replies arrive unchanged and at most once, and over a working link in order. */
+    CHANNELS;
 
     /** The time that a cluster has to get over a fault or a crash. */
     public static final long SETTLE_MILLIS = 30_000;
 
+    /** {@return the verdict on a history} An invariant has no case in it, because {@link Findings} judges those during the run. */
     public Verdict check(History history, Exemptions exemptions) {
         return switch (this) {
             case DURABILITY -> SessionRules.checkReads(history, exemptions, Operation.Kind.SESSION_PUT);
@@ -74,6 +118,7 @@ public enum Checker {
             case SUCCESSION -> GroupRules.checkSuccession(history, exemptions);
             case RECOVERY -> ProgressRules.checkRecovery(history, exemptions);
             case EVENT_BUS -> BusRules.check(history, exemptions);
+            case BUS_ORDER -> BusRules.checkOrder(history, exemptions);
             case PAUSED_DELIVERY -> PauseRules.check(history, exemptions);
             case NODE_LEFT -> RosterRules.check(history, exemptions);
             case EXPIRY -> ExpiryRules.check(history, exemptions);
@@ -82,6 +127,25 @@ public enum Checker {
             case HEALTH_DOWN -> HealthRules.checkAlarms(history, exemptions);
             case HEALTH_UP -> HealthRules.checkPasses(history, exemptions);
             case EXCEPTIONS -> checkExceptions(history);
+            case ELECTION_SAFETY,
+                    ONE_VOTE,
+                    LEADER_APPEND_ONLY,
+                    LOG_MATCHING,
+                    LEADER_COMPLETENESS,
+                    COMMIT_QUORUM,
+                    STATE_MACHINE_SAFETY,
+                    EQUAL_STATES,
+                    MONOTONICITY,
+                    RESUMPTION,
+                    FLUSH_FIRST,
+                    FRESH_REPLIES,
+                    HOLDER_LEASE,
+                    LEADER_LEASE,
+                    LIFE_CYCLE,
+                    CERTAIN_ENDS,
+                    MAP_VERSIONS,
+                    VERSION_VECTORS,
+                    CHANNELS -> new Verdict();
         };
     }
 

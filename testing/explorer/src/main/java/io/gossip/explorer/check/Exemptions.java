@@ -46,6 +46,8 @@ public final class Exemptions {
         VOTERS_CRASHED,
         /** The directories of half of the last voters were wiped or corrupted. */
         DISKS_LOST,
+        /** A replica took part in Raft after it had resumed from files that lacked what it had promised. */
+        OLDER_COPY,
         /** The member's disk was full or failing during its start. */
         DISK_BROKEN,
         /** Durability begins with a group's first acknowledged operation. */
@@ -62,7 +64,7 @@ public final class Exemptions {
         FORCED_RECOVERY,
         /** An operator restarted the group. {@link Checker#RECOVERY} judges whether that should have been needed. */
         OPERATOR,
-        /** Two groups had running voters. {@link Checker#SUCCESSION} judges how that came about. */
+        /** Two groups had running voters, and the member's was not the only one with a quorum. {@link Checker#SUCCESSION} judges how that came about. */
         RIVALS,
         /** New members do not bootstrap a group, until {@code bootstrap-timeout}, while a silent address may hide an existing one. */
         BOOTSTRAP_WAIT,

@@ -33,6 +33,8 @@ public enum Harm {
     OUTAGE,
     /** The cluster recovered only when an operator restarted the Raft group. */
     OPERATOR_NEEDED,
+    /** A safety property of a protocol did not hold, whether or not a user could notice. */
+    BROKEN_INVARIANT,
     /** An exception was logged. */
     EXCEPTION
 }

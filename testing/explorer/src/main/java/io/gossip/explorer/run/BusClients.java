@@ -62,6 +62,7 @@ final class BusClients {
         history.subscriptions.add(subscription);
         MessageConsumer<Integer> consumer = vertx.eventBus().consumer(subscription.address, message -> {
             history.messages.get(message.body()).receivers.add(subscription);
+            subscription.arrivals.add(new Subscription.Arrival(message.body(), cluster.now()));
             message.reply(message.body());
         });
         return consumer.completion().map(done -> {

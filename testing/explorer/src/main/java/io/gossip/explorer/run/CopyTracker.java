@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.run.Clients.Session;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -105,8 +103,9 @@ final class CopyTracker {
     }
 
     private void recordLastCopies(Application ended) {
-        List<Application> others =
-                cluster.data().stream().filter(other -> !hasHandedOver(other)).toList();
+        List<Application> others = cluster.data().stream()
+                .filter(other -> !other.replica().hasLeft())
+                .toList();
         for (Session session : sessions) {
             int last = lastAcknowledged(session);
             if (last >= 0) {
@@ -123,12 +122,6 @@ final class CopyTracker {
                         .forEach(write -> recordIfLast(ended, others, session, List.of(write)));
             }
         }
-    }
-
-    /** A member that has announced its leave may still run for seconds, but can no longer pass its copy on. */
-    private static boolean hasHandedOver(Application application) {
-        GossipNode node = application.replica().node();
-        return node != null && NodeInternals.of(node).members().self().announces(ReservedKeys.STATE);
     }
 
     private void recordIfLast(Application ended, List<Application> others, Session session, List<Operation> writes) {

@@ -11,10 +11,10 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
-import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -54,14 +54,26 @@ final class Replica {
         return Objects.requireNonNull(store).seen();
     }
 
-    /** {@return whether this member takes another for live} */
-    boolean seesLive(Replica other) {
+    /** {@return what this member's table says about a member, which may be itself; null if it has no entry} */
+    @Nullable
+    Member listed(Replica other) {
         GossipNode own = node();
         GossipNode theirs = other.node();
-        Member member = own == null || theirs == null
+        return own == null || theirs == null
                 ? null
                 : NodeInternals.of(own).members().find(theirs.self());
+    }
+
+    /** {@return whether this member takes another for live} */
+    boolean seesLive(Replica other) {
+        Member member = listed(other);
         return member != null && member.isLive();
+    }
+
+    /** {@return whether it has announced its leave} It may still run for seconds, but can no longer pass anything on. */
+    boolean hasLeft() {
+        GossipNode own = node();
+        return own != null && NodeInternals.of(own).members().self().announces(ReservedKeys.STATE);
     }
 
     /** {@return the node ids that this member's status lists as lagging} The published status follows within a tick. */
@@ -77,32 +89,28 @@ final class Replica {
 
     /** {@return the value of a private field} */
     static @Nullable Object read(Class<?> type, String name, Object owner) {
-        try {
-            Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(owner);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(
-                    "Cannot read " + type.getSimpleName() + "." + name + ". Adapt this class to its change", e);
-        }
+        return Fields.read(Fields.find(type, name), owner);
     }
 
-    private @Nullable VersionedMapEntry entry(String session) {
+    static QualifiedMapKey key(String session) {
+        return new QualifiedMapKey(Application.SESSIONS, MapKeyValueSerializer.write(session));
+    }
+
+    @Nullable
+    VersionedMapEntry entry(QualifiedMapKey key) {
         attach();
-        return store == null
-                ? null
-                : store.get(new QualifiedMapKey(Application.SESSIONS, MapKeyValueSerializer.write(session)));
+        return store == null ? null : store.get(key);
     }
 
     /** {@return whether the member has a value or a tombstone for a session} */
     boolean knows(String session) {
-        return entry(session) != null;
+        return entry(key(session)) != null;
     }
 
     /** {@return the value of a session, without its padding; null if there is none} */
     @Nullable
     String value(String session) {
-        VersionedMapEntry entry = entry(session);
+        VersionedMapEntry entry = entry(key(session));
         byte[] bytes = entry == null ? null : entry.value();
         return bytes == null
                 ? null

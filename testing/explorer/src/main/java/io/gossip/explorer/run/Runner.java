@@ -5,6 +5,7 @@ import static java.time.Duration.ofMillis;
 
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.check.Exemptions;
+import io.gossip.explorer.check.Findings;
 import io.gossip.explorer.check.Verdict;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
@@ -44,17 +45,19 @@ public final class Runner {
     private final Cluster cluster;
     private final Clients clients;
     private final Prober prober;
+    private final Findings findings;
 
     private Runner(Simulation simulation, Scenario scenario, Settings settings) {
         this.simulation = simulation;
         this.scenario = scenario;
         this.cluster = new Cluster(simulation, scenario, settings, history);
+        this.findings = new Findings(cluster::now);
         history.hasDisks = scenario.has(Trait.DISKS);
         history.isOrdinary = scenario.has(Trait.ORDINARY);
         this.prober = new Prober(simulation, cluster, history);
         CopyTracker copies = new CopyTracker(cluster, history, scenario.seeds().names());
         this.clients = new Clients(simulation, scenario, cluster, prober, copies, history);
-        Sampler sampler = new Sampler(simulation, cluster, history);
+        Sampler sampler = new Sampler(simulation, cluster, history, new Monitor(scenario, cluster, history, findings));
         cluster.onStart(started -> {
             copies.follow(started);
             sampler.follow(started);
@@ -90,6 +93,7 @@ public final class Runner {
         for (Checker checker : Checker.values()) {
             verdicts.put(checker, checker.check(history, exemptions));
         }
+        verdicts.putAll(findings.verdicts());
         return new Outcome(verdicts, injector.fired(), history, simulation.timeline(), simulation.trace());
     }
 

@@ -14,8 +14,10 @@ final class Sampler {
     private final Cluster cluster;
     private final History history;
     private final GroupTracker groups;
+    private final Monitor monitor;
 
-    Sampler(Simulation simulation, Cluster cluster, History history) {
+    Sampler(Simulation simulation, Cluster cluster, History history, Monitor monitor) {
+        this.monitor = monitor;
         this.simulation = simulation;
         this.cluster = cluster;
         this.history = history;
@@ -24,11 +26,13 @@ final class Sampler {
 
     void start() {
         sample(cluster.running());
+        monitor.sample(cluster.running());
         simulation.after(ofMillis(History.SAMPLE_MILLIS), this::start);
     }
 
     /** Follows a process that has just been started. */
     void follow(Application started) {
+        monitor.follow(started);
         started.member()
                 .ended()
                 .onSuccess(ended -> sample(Stream.concat(cluster.running().stream(), Stream.of(started))

@@ -115,6 +115,18 @@ class WorkloadRulesTest {
     }
 
     @Test
+    void aMessageIsOvertakenOnlyAfterAFault() {
+        disturb(Action.BLOCK_BUS);
+        Subscription consumer = new Subscription(one, "news");
+        history.subscriptions.add(consumer);
+        for (double sent : List.of(110_000.0, 120_000.0, 300_000.0, 300_001.0)) {
+            history.messages.add(new BusMessage(BusMessage.Mode.SEND, two, "news", sent));
+        }
+        List.of(1, 0, 3).forEach(number -> consumer.arrivals.add(new Subscription.Arrival(number, 300_002)));
+        assertBreaks(Checker.BUS_ORDER, () -> consumer.arrivals.add(new Subscription.Arrival(2, 300_003)));
+    }
+
+    @Test
     void aPausedMemberGetsThePublicationsOfASenderWithAPauseTimeout() {
         history.disturbances.add(new Disturbance(new Step(Action.PAUSE, 1, 0, 14_000), Set.of(one.address), 100_000));
         Subscription consumer = new Subscription(one, "news");
