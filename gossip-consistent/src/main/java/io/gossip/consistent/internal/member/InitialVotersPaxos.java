@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Single-decree Paxos, in which a majority of the expected members agrees on the initial voters of a Raft group.
  *
  * <p>Each member is both a proposer and an acceptor. Any two majorities share a member, so the original members never
- * bootstrap two groups. {@link UnreachableGroupBootstrapGuard} covers the case in which they have been replaced. Not thread-safe.
+ * bootstrap two groups. {@link BootstrapGate} covers the case in which they have been replaced. Not thread-safe.
  *
  * <p><b>Source:</b> Lamport, <i>Paxos Made Simple</i>, 2001, §2.
  */

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
+import io.gossip.common.internal.lifecycle.RunningClock;
+import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
@@ -13,17 +17,11 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives {@link InitialVotersPaxos}: decides when this member proposes or accepts the initial voters of a group. Not
+ * Drives {@link InitialVotersPaxos}: proposes and accepts the initial voters of a group when the {@link BootstrapGate} allows it. Not
  * thread-safe.
  */
 final class InitialVotersPaxosDriver {
     private static final int TICKS_BETWEEN_ATTEMPTS = 4;
-
-    /**
-     * A member waits this long for all expected members, because a group with fewer voters loses its quorum more
-     * easily.
-     */
-    private static final int EARLY_TICKS = 20;
 
     /** Members other than the first propose in one of this many attempts, in case the first cannot reach a majority. */
     private static final int BACKUP_PROPOSER_ODDS = 16;
@@ -32,7 +30,10 @@ final class InitialVotersPaxosDriver {
     private final RaftMemberSettings settings;
     private final RaftMemberEnvironment environment;
     private final InitialVotersPaxos paxos;
-    private final UnreachableGroupBootstrapGuard gate;
+    private final BootstrapGate gate;
+    private final Supplier<@Nullable String> diskFault;
+    private final RunningClock clock;
+    private boolean hasWarned;
     private int ticks;
     private int liveMembers = 1;
 
@@ -40,6 +41,7 @@ final class InitialVotersPaxosDriver {
             String self,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
+            Supplier<@Nullable String> diskFault,
             BiConsumer<String, ConsistentDataMessage> sender) {
         this.self = self;
         this.settings = settings;
@@ -50,27 +52,33 @@ final class InitialVotersPaxosDriver {
                 settings.voters(),
                 new VoterSpreadScorer(environment::describe),
                 sender);
-        this.gate = new UnreachableGroupBootstrapGuard(environment, settings.bootstrapTimeoutMillis());
+        this.gate = new BootstrapGate(settings);
+        this.diskFault = diskFault;
+        // A tick counts for the interval that it begins, so the gate is open when the timeout ends.
+        this.clock = new RunningClock(RaftMemberSettings.TICK_MILLIS, monotonicMillis() - RaftMemberSettings.TICK_MILLIS);
+    }
+
+    private long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(environment.nanoTime());
+    }
+
+    private BootstrapGate.Facts facts() {
+        return new BootstrapGate.Facts(diskFault.get(), environment.isStartHeld(), liveMembers, environment.groupSigns());
     }
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member has no group. {@code members} are those that can vote. */
     void tick(SortedSet<String> members) {
-        gate.tick();
+        clock.tick(monotonicMillis());
         liveMembers = members.size();
-        if (environment.isLite()) {
+        BootstrapGate.Facts facts = facts();
+        if (gate.answer(facts, clock.millis()) instanceof Answer.Fail || environment.isLite()) {
             return;
         }
         boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();
         boolean isProposer = settings.expectedMembers() == 1
                 || members.first().equals(self)
                 || environment.random().nextInt(BACKUP_PROPOSER_ODDS) == 0;
-        boolean isEarly = ticks < EARLY_TICKS && members.size() < settings.expectedMembers();
-        if (isAttemptDue
-                && isProposer
-                && !isEarly
-                && settings.mayBootstrap()
-                && gate.obstacle() == null
-                && !environment.isDiscoveringGroup()) {
+        if (isAttemptDue && isProposer && gate.mayPropose(facts, clock.millis(), ticks)) {
             paxos.startRound(members, RaftGroupNameFormat.create(0, environment.random()));
         }
     }
@@ -81,10 +89,15 @@ final class InitialVotersPaxosDriver {
      */
     @Nullable
     InitialRaftGroupConfiguration received(String from, ConsistentDataMessage message) {
-        if (gate.obstacle() != null) {
+        BootstrapGate.Facts facts = facts();
+        if (!(gate.answer(facts, clock.millis()) instanceof Answer.Proceed)) {
             return null;
         }
-        gate.warnIfOverridden();
+        String ignored = gate.doubt(facts.signs());
+        if (ignored != null && !hasWarned) {
+            hasWarned = true;
+            warnOfTimeout(ignored);
+        }
         if (message instanceof ConsistentDataMessage.Prepare prepare) {
             paxos.onPrepare(from, prepare);
         } else if (message instanceof ConsistentDataMessage.Promise promise) {
@@ -97,11 +110,24 @@ final class InitialVotersPaxosDriver {
         return null;
     }
 
+    private void warnOfTimeout(String ignored) {
+        environment.warn("Bootstrapping the Raft group with a majority of expectedMembers after waiting "
+                + clock.millis() / 1_000 + " s, although " + ignored
+                + ". If a group is running behind a network partition, there will be two, and locks are not exclusive."
+                + " Repair the network, and if 'gossip group status' then reports two groups, run"
+                + " 'gossip group restart --node ID' at a voter of the one whose data you want to keep, with"
+                + " that voter's node id."
+                + " Remove seed nodes that no longer exist to avoid this wait");
+    }
+
     /** {@return why the group has not been bootstrapped yet} */
     String describeWait() {
-        String obstacle = gate.obstacle();
-        return obstacle == null
-                ? RaftFailureMessages.awaitingMembers(liveMembers, settings.expectedMembers())
-                : RaftFailureMessages.bootstrapDelayed(obstacle);
+        Answer answer = gate.answer(facts(), clock.millis());
+        if (answer instanceof Answer.Fail refusal) {
+            return refusal.reason();
+        }
+        return answer instanceof Answer.Wait wait
+                ? wait.reason()
+                : RaftFailureMessages.awaitingMembers(liveMembers, settings.expectedMembers());
     }
 }

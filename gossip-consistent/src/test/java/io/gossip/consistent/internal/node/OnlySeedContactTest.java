@@ -34,9 +34,9 @@ class OnlySeedContactTest {
 
     @Test
     void aMissingSeedNodeIsContactedOnceASecondAfterTheFirstMinute() {
-        assertThat(LongStream.rangeClosed(1, 300).filter(BootstrapSeedReachabilityCheck::isContactDue))
+        assertThat(LongStream.rangeClosed(1, 300).filter(SeedContacts::isContactDue))
                 .hasSize(300);
-        assertThat(LongStream.rangeClosed(301, 600).filter(BootstrapSeedReachabilityCheck::isContactDue))
+        assertThat(LongStream.rangeClosed(301, 600).filter(SeedContacts::isContactDue))
                 .hasSize(60);
     }
 }

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.transport.internal.startup.NodeStartupInfo;
+import io.gossip.consistent.internal.group.GroupSigns;
+import io.gossip.consistent.internal.group.BootstrapTiming;
 import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
@@ -21,27 +24,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the seed addresses at which a member may be running that this member cannot reach.
+ * Collects the {@link GroupSigns} of a member without a group: it resolves and probes the seed nodes, and decides nothing.
  *
  * <p>A closed port counts as "not running" on the loopback interface only. Elsewhere a firewall can produce the same
  * error.
  *
- * <p>Seed nodes that have all just started know of no existing group, so their members wait until gossip rounds can have
- * found them. The voters also contact a single seed node that is no longer live, independently of the gossip interval.
- *
  * <p>Confined to the node's context.
  */
-final class BootstrapSeedReachabilityCheck {
+final class SeedCheck {
     private static final int STEPS_BETWEEN_PROBES = 5;
-    private static final int STEPS_BETWEEN_LOOKUPS = 2;
-    private static final int CONTACTS_PER_STEP = 2;
-
-    /** Longer than a round at the default interval, which is what reaches a seed node whose restart nobody has noticed. */
-    private static final long FOUND_MILLIS = 1_200;
-
-    /** One minute, which covers an ordinary restart. */
-    private static final int EAGER_STEPS = 300;
-
     private static final int PROBE_TIMEOUT_MILLIS = 50;
 
     private final GossipNode node;
@@ -49,70 +40,71 @@ final class BootstrapSeedReachabilityCheck {
     private final Environment environment;
     private final Presence presence;
     private final SeedProbe probe;
+    private final List<GossipAddress> lowerPorts;
+    private final LocalBootstrapTurnTimer turn = new LocalBootstrapTurnTimer();
 
     /** Null until the seed addresses have been read from the node. */
     private @Nullable List<GossipAddress> seeds;
 
-    /**
-     * Unresolved names count as unreachable: a partition may include the name server, and a pod that is not ready has
-     * no DNS record.
-     */
     private List<String> unresolved = List.of();
 
     /** Since when each seed node has been both live and listed. Before that, no running member could find it either. */
     private final Map<NodeIdentity, Long> listedSinceMillis = new HashMap<>();
 
     private Set<GossipAddress> ruledOut = Set.of();
-    private Future<Void> lookup = Future.succeededFuture();
     private final boolean hasFixedPort;
     private boolean isProbing;
     private long runningMillis;
     private long steps;
-    private long missingSteps;
-    private int contacts;
 
-    BootstrapSeedReachabilityCheck(GossipNode node, Context context) {
+    SeedCheck(GossipNode node, Context context) {
         this.node = node;
         this.context = context;
         this.environment = Environment.of(context.owner());
         this.presence = Presence.of(node);
         this.probe = new SeedProbe(node);
+        this.lowerPorts = NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow().localRange().stream()
+                .filter(address -> address.port() < node.listenAddress().port())
+                .toList();
         this.hasFixedPort = !node.options().getListenAddress().endsWith(":0");
         node.termination().onComplete(ended -> probe.finishPortTests()); // the timer may end with the event loop
     }
 
-    /** {@return a clause that names the unreachable seed nodes, or null if there are none} */
-    @Nullable
-    String describe() {
-        if (seeds == null) {
-            return "the seed nodes have not been checked yet";
-        }
-        if (!unresolved.isEmpty()) {
-            return "the names of the seed nodes " + unresolved + " do not resolve";
-        }
-        if (!haveBeenFound()) {
-            return "the seed nodes have just started, and running members may not have found them yet";
-        }
-        List<GossipAddress> silent = withoutMember().stream()
-                .filter(seed -> !ruledOut.contains(seed))
-                .toList();
-        return silent.isEmpty() ? null : "the seed nodes " + silent + " do not respond";
+    GroupSigns signs(boolean isAnnounced) {
+        return new GroupSigns(isAnnounced, hasFixedPort, runningMillis, turn.mustWait(liveLowerPorts()), seeds == null ? null : describeSeeds());
     }
 
-    private boolean haveBeenFound() {
+    private int liveLowerPorts() {
+        return (int) lowerPorts.stream().filter(presence::isLiveAt).count();
+    }
+
+    private GroupSigns.Seeds describeSeeds() {
         List<NodeIdentity> live = dataSeeds();
-        if (live.isEmpty()) {
-            return runningMillis >= FOUND_MILLIS || !hasFixedPort;
-        }
-        return live.stream()
-                .anyMatch(seed -> isOldNeighbor(seed)
-                        || runningMillis - listedSinceMillis.getOrDefault(seed, runningMillis) >= FOUND_MILLIS);
+        return new GroupSigns.Seeds(
+                unresolved,
+                withoutMember().stream()
+                        .filter(seed -> !ruledOut.contains(seed))
+                        .map(GossipAddress::toString)
+                        .toList(),
+                live.stream().map(NodeIdentity::toString).toList(),
+                live.stream().mapToLong(seed -> runningMillis - listedSinceMillis.getOrDefault(seed, runningMillis)).max().orElse(0),
+                live.stream().anyMatch(this::isOldNeighbor));
+    }
+
+    /** Takes the place of {@link #step} with {@code expectedMembers=1}. */
+    void stepTurn(long nowMillis) {
+        turn.step(liveLowerPorts(), nowMillis - runningMillis);
+        runningMillis = nowMillis;
+    }
+
+    long nextStep() {
+        return steps++;
     }
 
     /** Spares a cluster on one machine the wait. Generations are start times by default, and comparable only on one clock. */
     private boolean isOldNeighbor(NodeIdentity seed) {
         NodeIdentity self = node.self();
-        long millis = FOUND_MILLIS + SeedlessDuplicateBootstrapGuard.STEP_MILLIS;
+        long millis = BootstrapTiming.FOUND_MILLIS + BootstrapTiming.STEP_MILLIS;
         return seed.gossipAddress().host().equals(self.gossipAddress().host())
                 && (!hasFixedPort || self.generation() - seed.generation() >= millis);
     }
@@ -126,7 +118,7 @@ final class BootstrapSeedReachabilityCheck {
                         .toList();
     }
 
-    /** Checks the seed nodes again. Must be called every {@link SeedlessDuplicateBootstrapGuard#STEP_MILLIS} until there is a group. */
+    /** Checks the seed nodes again. Must be called every {@link BootstrapTiming#STEP_MILLIS} until there is a group. */
     void step(long nowMillis) {
         runningMillis = nowMillis;
         boolean isProbeDue = steps++ % STEPS_BETWEEN_PROBES == 0;
@@ -147,52 +139,6 @@ final class BootstrapSeedReachabilityCheck {
                 }
             }
         }));
-    }
-
-    /**
-     * Must be called at the same interval while this member is a voter. An address that no member has had, such as that
-     * of a load balancer, would never become live.
-     */
-    void contactOnlySeed() {
-        node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
-            boolean isMissing = resolved.size() == 1 && presence.isMissingAt(resolved.get(0));
-            missingSteps = isMissing ? missingSteps + 1 : 0;
-            if (isMissing && isContactDue(missingSteps)) {
-                probe.contact(resolved.get(0));
-            }
-        });
-    }
-
-    /**
-     * Must be called at the same interval while a lite member may hold locks of a silent group. If all data members have restarted,
-     * they must hear of that group within {@link #FOUND_MILLIS}, even if they have new addresses or their predecessors still seem live.
-     */
-    void contactDataSeeds() {
-        if (steps++ % STEPS_BETWEEN_LOOKUPS == 0 && lookup.isComplete()) {
-            lookup = NodeInternals.of(node).refreshSeeds().onSuccess(refreshed -> contactNextDataSeeds());
-        } else { // also while the name server hangs, because the known addresses may still be right
-            contactNextDataSeeds();
-        }
-    }
-
-    private void contactNextDataSeeds() {
-        node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
-            List<GossipAddress> targets =
-                    resolved.stream().filter(seed -> !presence.isLiteAt(seed)).toList();
-            for (int i = 0; i < Math.min(CONTACTS_PER_STEP, targets.size()); i++) {
-                probe.contact(targets.get(Math.floorMod(contacts++, targets.size())));
-            }
-        });
-    }
-
-    /** {@return whether the last {@link #contactOnlySeed} found the seed node missing} */
-    boolean isContacting() {
-        return missingSteps > 0;
-    }
-
-    /** The slower rate still reaches a restarted seed node within {@link #FOUND_MILLIS}. */
-    static boolean isContactDue(long missingSteps) {
-        return missingSteps <= EAGER_STEPS || missingSteps % STEPS_BETWEEN_PROBES == 0;
     }
 
     private List<GossipAddress> withoutMember() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cluster has shrunk from three members to one, and two new members start behind a partition. */
 @SuppressWarnings("NullAway.Init") // scaleDownAndUp sets the fields
-class UnreachableGroupBootstrapGuardTest {
+class BootstrapBehindPartitionTest {
     private SimulatedWorld world;
     private Machine survivor;
     private List<Machine> added;
@@ -60,7 +60,7 @@ class UnreachableGroupBootstrapGuardTest {
     void waitsForASilentSeed(long randomSeed) {
         scaleDownAndUp(randomSeed);
         added.forEach(machine -> machine.seed(survivor));
-        assertThat(added.get(0).member.view().trouble()).contains("seed a is silent");
+        assertThat(added.get(0).member.view().trouble()).contains("[a] do not respond");
         assertWaitsAndThenJoins();
     }
 
@@ -78,7 +78,7 @@ class UnreachableGroupBootstrapGuardTest {
         scaleDownAndUp(randomSeed);
         added.forEach(machine -> machine.seed(survivor));
         world.run(60_000 + 2_000);
-        assertThat(world.warnings).hasSize(2).allMatch(warning -> warning.contains("seed a is silent"));
+        assertThat(world.warnings).hasSize(2).allMatch(warning -> warning.contains("[a] do not respond"));
         HeldLock one = get(survivor.member.acquire("lock", 1_000));
         HeldLock other = get(added.get(0).member.acquire("lock", 1_000));
         CompletableFuture<HeldLock> waiting = added.get(1).member.acquire("lock", 60_000);

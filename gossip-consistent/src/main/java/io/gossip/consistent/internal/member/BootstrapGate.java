@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.member;
+
+import static io.gossip.consistent.internal.group.BootstrapTiming.DISCOVERY_MILLIS;
+import static io.gossip.consistent.internal.group.BootstrapTiming.FOUND_MILLIS;
+
+import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.consistent.internal.group.GroupSigns;
+import io.gossip.consistent.internal.group.RaftFailureMessages;
+import io.gossip.consistent.internal.group.RaftMemberSettings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a member without a group may take part in a bootstrap. It is pure: facts and the running time go in. Not
+ * thread-safe.
+ *
+ * <p>A majority of {@code expectedMembers} proves nothing once members have been replaced, because new members cannot
+ * distinguish a first start from a network partition. So the answer is:
+ *
+ * <ul>
+ *   <li>{@link Answer.Fail} if this member's disk may hide a group. No timeout changes that.
+ *   <li>{@link Answer.Wait} while there are signs of a group that it cannot reach. A seed list may also name hosts that no longer
+ *       exist, so the wait ends at {@code bootstrap-timeout}, but not while {@code start-hold} holds the member.
+ *   <li>{@link Answer.Proceed} otherwise. The member then accepts proposals, and {@link #mayPropose} tells when it makes its own.
+ * </ul>
+ *
+ * <p>With {@code expectedMembers=1}, the member that bootstraps has no seed nodes to ask. It waits to be contacted instead.
+ */
+final class BootstrapGate {
+    /** The wait of a member that bootstraps alone if gossip mentions a group, so that its members can be seen to be live. */
+    private static final long EXTENDED_DISCOVERY_MILLIS = 4_000;
+
+    /** A member waits this long for all expected members, because a group with fewer voters loses its quorum more easily. */
+    private static final int EARLY_TICKS = 20;
+
+    /**
+     * What the gate decides on.
+     *
+     * @param diskFault what is wrong with this member's {@code consistent-data-dir}, or null
+     * @param isStartHeld whether this member's cluster manager has not been ready yet
+     * @param members the number of live members that can vote
+     */
+    record Facts(@Nullable String diskFault, boolean isStartHeld, int members, GroupSigns signs) {}
+
+    private final RaftMemberSettings settings;
+
+    BootstrapGate(RaftMemberSettings settings) {
+        this.settings = settings;
+    }
+
+    /** {@return whether this member may accept a bootstrap} */
+    Answer answer(Facts facts, long nowMillis) {
+        if (facts.diskFault != null) {
+            return new Answer.Fail(RaftFailureMessages.cannotBootstrap(facts.diskFault));
+        }
+        boolean isPatient = nowMillis < settings.bootstrapTimeoutMillis() || facts.isStartHeld;
+        String doubt = isPatient ? doubt(facts.signs) : null;
+        return doubt == null ? Answer.PROCEED : new Answer.Wait(RaftFailureMessages.bootstrapDelayed(doubt));
+    }
+
+    /** {@return whether this member may also propose one} */
+    boolean mayPropose(Facts facts, long nowMillis, int ticks) {
+        boolean isEarly = ticks < EARLY_TICKS && facts.members < settings.expectedMembers();
+        return settings.mayBootstrap()
+                && answer(facts, nowMillis) instanceof Answer.Proceed
+                && !isEarly
+                && !(isSolo() && isDiscovering(facts.signs));
+    }
+
+    /** {@return a clause that says why an unreachable group may exist, or null if nothing suggests one} It ignores the timeout. */
+    @Nullable
+    String doubt(GroupSigns signs) {
+        if (isSolo()) {
+            return null;
+        }
+        GroupSigns.Seeds seeds = signs.seeds();
+        if (signs.isAnnounced()) {
+            return "gossip reports an existing group whose members are unreachable";
+        }
+        if (seeds == null) {
+            return "the seed nodes have not been checked yet";
+        }
+        // A partition may include the name server, and a pod that is not ready has no DNS record.
+        if (!seeds.unresolved().isEmpty()) {
+            return "the names of the seed nodes " + seeds.unresolved() + " do not resolve";
+        }
+        boolean haveBeenFound = seeds.live().isEmpty()
+                ? signs.searchMillis() >= FOUND_MILLIS || !signs.hasFixedPort()
+                : seeds.hasOldNeighbor() || seeds.listedMillis() >= FOUND_MILLIS;
+        if (!haveBeenFound) {
+            return "the seed nodes have just started, and running members may not have found them yet";
+        }
+        return seeds.silent().isEmpty() ? null : "the seed nodes " + seeds.silent() + " do not respond";
+    }
+
+    private boolean isSolo() {
+        return settings.expectedMembers() == 1;
+    }
+
+    private boolean isDiscovering(GroupSigns signs) {
+        long skippedMillis = signs.hasFixedPort() ? 0 : DISCOVERY_MILLIS;
+        return signs.awaitsTurn()
+                || skippedMillis + signs.searchMillis()
+                        < (signs.isAnnounced() ? EXTENDED_DISCOVERY_MILLIS : DISCOVERY_MILLIS);
+    }
+}
