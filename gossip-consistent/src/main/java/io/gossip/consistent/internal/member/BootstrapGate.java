@@ -4,6 +4,9 @@ package io.gossip.consistent.internal.member;
 import static io.gossip.consistent.internal.group.BootstrapTiming.DISCOVERY_MILLIS;
 import static io.gossip.consistent.internal.group.BootstrapTiming.FOUND_MILLIS;
 
+import java.util.Map;
+import java.util.List;
+import java.util.HashMap;
 import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.consistent.internal.group.GroupSigns;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
@@ -31,7 +34,13 @@ final class BootstrapGate {
     private static final long EXTENDED_DISCOVERY_MILLIS = 4_000;
 
     /** A member waits this long for all expected members, because a group with fewer voters loses its quorum more easily. */
-    private static final int EARLY_TICKS = 20;
+    private static final long EARLY_MILLIS = 2_000;
+
+    /**
+     * In local discovery, each member could bootstrap alone, so the one with the lowest port goes first. It may not use consistent
+     * data and then never bootstraps, so its turn ends after this time.
+     */
+    private static final long TURN_MILLIS = 10_000;
 
     /**
      * What the gate decides on.
@@ -44,8 +53,27 @@ final class BootstrapGate {
 
     private final RaftMemberSettings settings;
 
+    /** Since when each seed node has been both live and listed. Before that, no running member could find it either. */
+    private final Map<String, Long> listedSinceMillis = new HashMap<>();
+
+    private int lowerPorts;
+    private long turnsSinceMillis;
+
     BootstrapGate(RaftMemberSettings settings) {
         this.settings = settings;
+    }
+
+    /** Notes which waits begin now; {@return the {@link #answer}} Must be called at each tick. */
+    Answer step(Facts facts, long nowMillis) {
+        GroupSigns.Seeds seeds = facts.signs.seeds();
+        List<String> live = seeds == null ? List.of() : seeds.live();
+        listedSinceMillis.keySet().retainAll(live);
+        live.forEach(seed -> listedSinceMillis.putIfAbsent(seed, nowMillis));
+        if (facts.signs.lowerPorts() != lowerPorts) { // otherwise two turns could end together
+            lowerPorts = facts.signs.lowerPorts();
+            turnsSinceMillis = nowMillis;
+        }
+        return answer(facts, nowMillis);
     }
 
     /** {@return whether this member may accept a bootstrap} */
@@ -54,22 +82,22 @@ final class BootstrapGate {
             return new Answer.Fail(RaftFailureMessages.cannotBootstrap(facts.diskFault));
         }
         boolean isPatient = nowMillis < settings.bootstrapTimeoutMillis() || facts.isStartHeld;
-        String doubt = isPatient ? doubt(facts.signs) : null;
+        String doubt = isPatient ? doubt(facts.signs, nowMillis) : null;
         return doubt == null ? Answer.PROCEED : new Answer.Wait(RaftFailureMessages.bootstrapDelayed(doubt));
     }
 
     /** {@return whether this member may also propose one} */
-    boolean mayPropose(Facts facts, long nowMillis, int ticks) {
-        boolean isEarly = ticks < EARLY_TICKS && facts.members < settings.expectedMembers();
+    boolean mayPropose(Facts facts, long nowMillis) {
+        boolean isEarly = nowMillis < EARLY_MILLIS && facts.members < settings.expectedMembers();
         return settings.mayBootstrap()
                 && answer(facts, nowMillis) instanceof Answer.Proceed
                 && !isEarly
-                && !(isSolo() && isDiscovering(facts.signs));
+                && !(isSolo() && isDiscovering(facts.signs, nowMillis));
     }
 
     /** {@return a clause that says why an unreachable group may exist, or null if nothing suggests one} It ignores the timeout. */
     @Nullable
-    String doubt(GroupSigns signs) {
+    String doubt(GroupSigns signs, long nowMillis) {
         if (isSolo()) {
             return null;
         }
@@ -85,8 +113,8 @@ final class BootstrapGate {
             return "the names of the seed nodes " + seeds.unresolved() + " do not resolve";
         }
         boolean haveBeenFound = seeds.live().isEmpty()
-                ? signs.searchMillis() >= FOUND_MILLIS || !signs.hasFixedPort()
-                : seeds.hasOldNeighbor() || seeds.listedMillis() >= FOUND_MILLIS;
+                ? nowMillis >= FOUND_MILLIS || !signs.hasFixedPort()
+                : seeds.hasOldNeighbor() || seeds.live().stream().anyMatch(seed -> nowMillis - listedSinceMillis.getOrDefault(seed, nowMillis) >= FOUND_MILLIS);
         if (!haveBeenFound) {
             return "the seed nodes have just started, and running members may not have found them yet";
         }
@@ -97,10 +125,11 @@ final class BootstrapGate {
         return settings.expectedMembers() == 1;
     }
 
-    private boolean isDiscovering(GroupSigns signs) {
+    private boolean isDiscovering(GroupSigns signs, long nowMillis) {
         long skippedMillis = signs.hasFixedPort() ? 0 : DISCOVERY_MILLIS;
-        return signs.awaitsTurn()
-                || skippedMillis + signs.searchMillis()
+        long waitedMillis = signs.lowerPorts() == lowerPorts ? nowMillis - turnsSinceMillis : 0;
+        return waitedMillis < signs.lowerPorts() * TURN_MILLIS
+                || skippedMillis + nowMillis
                         < (signs.isAnnounced() ? EXTENDED_DISCOVERY_MILLIS : DISCOVERY_MILLIS);
     }
 }

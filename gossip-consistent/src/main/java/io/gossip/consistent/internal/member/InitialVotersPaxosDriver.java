@@ -2,8 +2,7 @@
 package io.gossip.consistent.internal.member;
 
 import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
-import io.gossip.common.internal.lifecycle.RunningClock;
+import java.util.function.LongSupplier;
 import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
@@ -32,7 +31,7 @@ final class InitialVotersPaxosDriver {
     private final InitialVotersPaxos paxos;
     private final BootstrapGate gate;
     private final Supplier<@Nullable String> diskFault;
-    private final RunningClock clock;
+    private final LongSupplier runningMillis;
     private boolean hasWarned;
     private int ticks;
     private int liveMembers = 1;
@@ -41,6 +40,7 @@ final class InitialVotersPaxosDriver {
             String self,
             RaftMemberSettings settings,
             RaftMemberEnvironment environment,
+            LongSupplier runningMillis,
             Supplier<@Nullable String> diskFault,
             BiConsumer<String, ConsistentDataMessage> sender) {
         this.self = self;
@@ -54,12 +54,7 @@ final class InitialVotersPaxosDriver {
                 sender);
         this.gate = new BootstrapGate(settings);
         this.diskFault = diskFault;
-        // A tick counts for the interval that it begins, so the gate is open when the timeout ends.
-        this.clock = new RunningClock(RaftMemberSettings.TICK_MILLIS, monotonicMillis() - RaftMemberSettings.TICK_MILLIS);
-    }
-
-    private long monotonicMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(environment.nanoTime());
+        this.runningMillis = runningMillis;
     }
 
     private BootstrapGate.Facts facts() {
@@ -68,17 +63,17 @@ final class InitialVotersPaxosDriver {
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member has no group. {@code members} are those that can vote. */
     void tick(SortedSet<String> members) {
-        clock.tick(monotonicMillis());
+        long now = runningMillis.getAsLong();
         liveMembers = members.size();
         BootstrapGate.Facts facts = facts();
-        if (gate.answer(facts, clock.millis()) instanceof Answer.Fail || environment.isLite()) {
+        if (gate.step(facts, now) instanceof Answer.Fail || environment.isLite()) {
             return;
         }
         boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();
         boolean isProposer = settings.expectedMembers() == 1
                 || members.first().equals(self)
                 || environment.random().nextInt(BACKUP_PROPOSER_ODDS) == 0;
-        if (isAttemptDue && isProposer && gate.mayPropose(facts, clock.millis(), ticks)) {
+        if (isAttemptDue && isProposer && gate.mayPropose(facts, now)) {
             paxos.startRound(members, RaftGroupNameFormat.create(0, environment.random()));
         }
     }
@@ -90,10 +85,11 @@ final class InitialVotersPaxosDriver {
     @Nullable
     InitialRaftGroupConfiguration received(String from, ConsistentDataMessage message) {
         BootstrapGate.Facts facts = facts();
-        if (!(gate.answer(facts, clock.millis()) instanceof Answer.Proceed)) {
+        long now = runningMillis.getAsLong();
+        if (!(gate.answer(facts, now) instanceof Answer.Proceed)) {
             return null;
         }
-        String ignored = gate.doubt(facts.signs());
+        String ignored = gate.doubt(facts.signs(), now);
         if (ignored != null && !hasWarned) {
             hasWarned = true;
             warnOfTimeout(ignored);
@@ -112,7 +108,7 @@ final class InitialVotersPaxosDriver {
 
     private void warnOfTimeout(String ignored) {
         environment.warn("Bootstrapping the Raft group with a majority of expectedMembers after waiting "
-                + clock.millis() / 1_000 + " s, although " + ignored
+                + runningMillis.getAsLong() / 1_000 + " s, although " + ignored
                 + ". If a group is running behind a network partition, there will be two, and locks are not exclusive."
                 + " Repair the network, and if 'gossip group status' then reports two groups, run"
                 + " 'gossip group restart --node ID' at a voter of the one whose data you want to keep, with"
@@ -122,7 +118,7 @@ final class InitialVotersPaxosDriver {
 
     /** {@return why the group has not been bootstrapped yet} */
     String describeWait() {
-        Answer answer = gate.answer(facts(), clock.millis());
+        Answer answer = gate.answer(facts(), runningMillis.getAsLong());
         if (answer instanceof Answer.Fail refusal) {
             return refusal.reason();
         }

@@ -41,20 +41,15 @@ final class SeedCheck {
     private final Presence presence;
     private final SeedProbe probe;
     private final List<GossipAddress> lowerPorts;
-    private final LocalBootstrapTurnTimer turn = new LocalBootstrapTurnTimer();
 
     /** Null until the seed addresses have been read from the node. */
     private @Nullable List<GossipAddress> seeds;
 
     private List<String> unresolved = List.of();
 
-    /** Since when each seed node has been both live and listed. Before that, no running member could find it either. */
-    private final Map<NodeIdentity, Long> listedSinceMillis = new HashMap<>();
-
     private Set<GossipAddress> ruledOut = Set.of();
     private final boolean hasFixedPort;
     private boolean isProbing;
-    private long runningMillis;
     private long steps;
 
     SeedCheck(GossipNode node, Context context) {
@@ -71,7 +66,7 @@ final class SeedCheck {
     }
 
     GroupSigns signs(boolean isAnnounced) {
-        return new GroupSigns(isAnnounced, hasFixedPort, runningMillis, turn.mustWait(liveLowerPorts()), seeds == null ? null : describeSeeds());
+        return new GroupSigns(isAnnounced, hasFixedPort, liveLowerPorts(), seeds == null ? null : describeSeeds());
     }
 
     private int liveLowerPorts() {
@@ -87,18 +82,7 @@ final class SeedCheck {
                         .map(GossipAddress::toString)
                         .toList(),
                 live.stream().map(NodeIdentity::toString).toList(),
-                live.stream().mapToLong(seed -> runningMillis - listedSinceMillis.getOrDefault(seed, runningMillis)).max().orElse(0),
                 live.stream().anyMatch(this::isOldNeighbor));
-    }
-
-    /** Takes the place of {@link #step} with {@code expectedMembers=1}. */
-    void stepTurn(long nowMillis) {
-        turn.step(liveLowerPorts(), nowMillis - runningMillis);
-        runningMillis = nowMillis;
-    }
-
-    long nextStep() {
-        return steps++;
     }
 
     /** Spares a cluster on one machine the wait. Generations are start times by default, and comparable only on one clock. */
@@ -119,8 +103,7 @@ final class SeedCheck {
     }
 
     /** Checks the seed nodes again. Must be called every {@link BootstrapTiming#STEP_MILLIS} until there is a group. */
-    void step(long nowMillis) {
-        runningMillis = nowMillis;
+    void step() {
         boolean isProbeDue = steps++ % STEPS_BETWEEN_PROBES == 0;
         boolean isFirst = steps == 1;
         // The names come first, so that a seed that resolves in between is in one of the two lists.
@@ -129,9 +112,6 @@ final class SeedCheck {
         names.onSuccess(missing -> node.withState(ClusterAccess::seedAddresses).onSuccess(resolved -> {
             unresolved = missing;
             seeds = resolved;
-            List<NodeIdentity> live = dataSeeds();
-            listedSinceMillis.keySet().retainAll(live);
-            live.forEach(seed -> listedSinceMillis.putIfAbsent(seed, nowMillis));
             if (isProbeDue) {
                 probe.contactSilent(resolved);
                 if (!isFirst) { // running seed nodes get time to respond, which spares them the probe

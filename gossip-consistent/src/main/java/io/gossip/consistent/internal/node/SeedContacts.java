@@ -13,7 +13,6 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /**
  * Tells restarted seed nodes of this member's group before they bootstrap another. Gossip rounds would reach them only by chance,
@@ -30,19 +29,18 @@ final class SeedContacts {
     private final SeedProbe probe;
     private final boolean isFounderSeedless;
     private final boolean hasLifeLine;
-    private final LongSupplier nextStep;
     private Future<Void> lookup = Future.succeededFuture();
     private long missingSteps;
+    private long strandedSteps;
     private int contacts;
 
     /** Creates the contacts. With {@code isFounderSeedless}, a seed node may bootstrap a group alone. */
-    SeedContacts(GossipNode node, boolean isFounderSeedless, LongSupplier nextStep) {
+    SeedContacts(GossipNode node, boolean isFounderSeedless) {
         this.node = node;
         this.presence = Presence.of(node);
         this.probe = new SeedProbe(node);
         this.isFounderSeedless = isFounderSeedless;
         this.hasLifeLine = node.options().isLifeLine();
-        this.nextStep = nextStep;
     }
 
     /**
@@ -87,7 +85,7 @@ final class SeedContacts {
 
     /** All data members may have restarted, at new addresses or while their predecessors still seem live. */
     private void contactDataSeeds() {
-        if (nextStep.getAsLong() % STEPS_BETWEEN_LOOKUPS == 0 && lookup.isComplete()) {
+        if (strandedSteps++ % STEPS_BETWEEN_LOOKUPS == 0 && lookup.isComplete()) {
             lookup = NodeInternals.of(node).refreshSeeds().onSuccess(refreshed -> contactNextDataSeeds());
         } else { // also while the name server hangs, because the known addresses may still be right
             contactNextDataSeeds();
