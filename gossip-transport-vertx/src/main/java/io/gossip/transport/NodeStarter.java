@@ -234,6 +234,11 @@ final class NodeStarter {
         mergePlan.records().forEach(writer::add);
         RejoinPeerTracker peers = new RejoinPeerTracker(
                 members, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
+        if (directory != null) {
+            // Not options.hasSeeds(): a copy whose only seed node is itself belongs to another cluster too.
+            boolean hasSeeds = seedPoller != null || !options.getSeedNodes().isEmpty();
+            directory.recallPeers(self, hasSeeds, peers::add).forEach(writer::add);
+        }
         NodeStateRecorder memory = new NodeStateRecorder(
                 engine.config(), clock, writer, directory, peers, persisted.configured(), configured, rejected);
         writer.keys(() -> memory.keys(engine, environment.nanoTime()));
@@ -452,10 +457,13 @@ final class NodeStarter {
         persisted.owner().filter(owner -> !owner.equals(self)).ifPresent(owner -> {
             throw new IllegalArgumentException("the store belongs to node '" + owner.nodeId() + "' of cluster '"
                     + owner.clusterId() + "', but this is node '" + self.nodeId() + "' of cluster '"
-                    + self.clusterId() + "'. To keep the stored " + (directory == null ? "keys" : "data")
-                    + ", set node-id and cluster-id to the stored values."
-                    + " Otherwise, use another "
-                    + (directory == null ? "data directory, or empty this one" : "consistent-data-dir"));
+                    + self.clusterId() + "'. "
+                    + (directory == null
+                            ? "To keep the stored keys, set node-id and cluster-id to the stored values."
+                                    + " Otherwise, use another data directory, or empty this one"
+                            : "If this consistent-data-dir is a copy, do not use it or its ids, because it could displace the"
+                                    + " original: start with an empty directory, and restore a backup. Only if it is the"
+                                    + " original, set node-id and cluster-id to the stored values"));
         });
     }
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.persistence;
 
+import java.util.function.Consumer;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The store of a node that has a {@code consistent-data-dir}. It locks that directory, and keeps the cluster id, the node
- * id, the generation and the peers there. Keys are stored only if the application has given the node a store of its own.
+ * id, the generation and the {@linkplain DirectoryPeers peers} there. If the application has given the node a store of its own, that one
+ * has the keys and the peers.
  *
  * <p>The generation orders the processes that claim one Raft log, and the node id reveals a copy of the directory. So the
  * directory has both, even if the application's store has them too.
@@ -31,6 +34,8 @@ public final class DirectoryStore implements MemberStore {
     /** The log of the directory, if the application's store is elsewhere. */
     private final @Nullable MemberStore identity;
 
+    private volatile List<MemberMemory.Peer> storedPeers = List.of();
+    private volatile @Nullable DirectoryPeers peers;
     private Supplier<Future<Void>> closeFiles = Future::succeededFuture;
 
     /**
@@ -58,6 +63,28 @@ public final class DirectoryStore implements MemberStore {
         return storesKeys;
     }
 
+    /**
+     * Passes the peers that only the directory remembers to {@code contact}, as soon as this node may contact them.
+     *
+     * @return the records that must be durable before the node starts
+     */
+    public List<MemberRecord> recallPeers(NodeIdentity self, boolean hasSeeds, Consumer<List<MemberMemory.Peer>> contact) {
+        if (storesKeys) {
+            return List.of();
+        }
+        DirectoryPeers recalled = new DirectoryPeers(self, hasSeeds, storedPeers, contact);
+        peers = recalled;
+        return recalled.areWithheld() ? List.of(new MemberRecord.PeersKnown(List.of())) : List.of();
+    }
+
+    /** Passes on the voters that the Raft log had at the start. Confined to the node's context. */
+    public void foundVoters(List<String> voters) {
+        DirectoryPeers recalled = peers;
+        if (recalled != null) {
+            recalled.confirm(voters);
+        }
+    }
+
     /** Sets the action that closes the other files before the directory is unlocked. Confined to the node's context. */
     public void beforeUnlock(Supplier<Future<Void>> action) {
         closeFiles = action;
@@ -71,7 +98,8 @@ public final class DirectoryStore implements MemberStore {
     public MemberMemory open() throws IOException {
         MemberMemory memory = storesKeys ? main.open() : openDirectory(main);
         if (!storesKeys) {
-            return new MemberMemory(memory.owner(), memory.highestGeneration(), List.of(), Map.of(), memory.peers());
+            storedPeers = memory.peers();
+            return new MemberMemory(memory.owner(), memory.highestGeneration(), List.of(), Map.of(), List.of());
         }
         try {
             return identity == null ? memory : merge(memory, openDirectory(identity));
@@ -113,10 +141,18 @@ public final class DirectoryStore implements MemberStore {
     public void append(List<MemberRecord> records) throws IOException {
         main.append(records.stream()
                 .filter(record -> storesKeys || isIdentity(record) || record instanceof MemberRecord.PeersKnown)
+                .map(this::withOwnAddress)
                 .toList());
         if (identity != null && records.stream().anyMatch(DirectoryStore::isIdentity)) {
             identity.append(records.stream().filter(DirectoryStore::isIdentity).toList());
         }
+    }
+
+    private MemberRecord withOwnAddress(MemberRecord record) {
+        DirectoryPeers recalled = peers;
+        return recalled != null && record instanceof MemberRecord.PeersKnown known
+                ? new MemberRecord.PeersKnown(recalled.withOwnAddress(known.peers()))
+                : record;
     }
 
     private static boolean isIdentity(MemberRecord record) {

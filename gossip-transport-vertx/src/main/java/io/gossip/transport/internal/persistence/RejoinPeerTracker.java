@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.persistence;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
@@ -45,10 +46,19 @@ public final class RejoinPeerTracker {
         this.members = members;
         this.fanout = fanout;
         this.retentionRounds = retentionRounds;
+        add(persisted);
+    }
+
+    /** Adds peers that an earlier run has stored. */
+    public void add(List<Peer> persisted) {
+        NodeIdentity self = members.self().identity();
         for (Peer peer : persisted) {
-            if (!peer.address().equals(members.self().identity().gossipAddress()) && known.size() < MAX_PEERS) {
-                known.put(peer.address(), peer);
-                missing.add(peer.address());
+            boolean isSelf = peer.address().equals(self.gossipAddress()) || peer.nodeId().equals(self.nodeId());
+            if (!isSelf && known.size() < MAX_PEERS && known.putIfAbsent(peer.address(), peer) == null) {
+                changed = true;
+                if (liveAt(peer.address()).findAny().isEmpty()) {
+                    missing.add(peer.address());
+                }
             }
         }
     }
