@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import io.gossip.junit.internal.simulation.HostDisk;
 import java.util.zip.CRC32C;
 import io.vertx.core.json.JsonObject;
@@ -92,7 +93,7 @@ class ClonedDirectoryTest {
             cluster.powerOff(0);
             cluster.host(0).disk().moveTo(cluster.host(3));
 
-            Member moved = cluster.host(3).start(new GossipNodeOptions(cluster.options).setSeedNodes(List.of()));
+            Member moved = cluster.host(3).start(new GossipNodeOptions(cluster.options).setSeedNodes(List.of()).setListenAddress(cluster.host(3).address() + ":7280"));
             cluster.simulation.await(moved.ready());
             cluster.sleep(5);
             cluster.powerOff(1);
@@ -111,6 +112,26 @@ class ClonedDirectoryTest {
             cluster.await(() -> copy.ready().failed());
 
             assertThat(copy.ready().cause()).hasMessageContaining("restore a backup");
+        });
+    }
+
+    @Test
+    void productionRecoversFromItsDisplacedLogs() {
+        DurableCluster.run(cluster -> {
+            copyAtFiveAndCountToHundred(cluster);
+            // No member can detect copies that keep the seed nodes of production.
+            IntStream.of(3, 4, 5).forEach(host -> cluster.host(host).start(new GossipNodeOptions(cluster.options)));
+            cluster.sleep(8);
+            cluster.powerOff(3, 4, 5);
+            cluster.stop(0, 1, 2);
+            cluster.start(0, 1, 2);
+            cluster.sleep(15);
+            assertThat(cluster.status(0).trouble()).contains("raft.log.retired-displaced-");
+
+            String file = cluster.host(0).disk().files().stream().filter(name -> name.contains("displaced")).findFirst().orElseThrow();
+            cluster.call(0, data -> data.restore(Path.of(file)));
+
+            assertThat(cluster.counter(1)).isEqualTo(100);
         });
     }
 
