@@ -6,15 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import io.gossip.junit.internal.simulation.HostDisk;
-import java.util.zip.CRC32C;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,7 +93,10 @@ class ClonedDirectoryTest {
             cluster.powerOff(0);
             cluster.host(0).disk().moveTo(cluster.host(3));
 
-            Member moved = cluster.host(3).start(new GossipNodeOptions(cluster.options).setSeedNodes(List.of()).setListenAddress(cluster.host(3).address() + ":7280"));
+            Member moved = cluster.host(3)
+                    .start(new GossipNodeOptions(cluster.options)
+                            .setSeedNodes(List.of())
+                            .setListenAddress(cluster.host(3).address() + ":7280"));
             cluster.simulation.await(moved.ready());
             cluster.sleep(5);
             cluster.powerOff(1);
@@ -128,7 +131,10 @@ class ClonedDirectoryTest {
             cluster.sleep(15);
             assertThat(cluster.status(0).trouble()).contains("raft.log.retired-displaced-");
 
-            String file = cluster.host(0).disk().files().stream().filter(name -> name.contains("displaced")).findFirst().orElseThrow();
+            String file = cluster.host(0).disk().files().stream()
+                    .filter(name -> name.contains("displaced"))
+                    .findFirst()
+                    .orElseThrow();
             cluster.call(0, data -> data.restore(Path.of(file)));
 
             assertThat(cluster.counter(1)).isEqualTo(100);
@@ -138,7 +144,11 @@ class ClonedDirectoryTest {
     private static void copyAtFiveAndCountToHundred(DurableCluster cluster) {
         cluster.form(3);
         cluster.sleep(2);
-        cluster.simulation.nameServer().put("staging.test", () -> IntStream.of(3, 4, 5).mapToObj(cluster::host).toList());
+        cluster.simulation
+                .nameServer()
+                .put(
+                        "staging.test",
+                        () -> IntStream.of(3, 4, 5).mapToObj(cluster::host).toList());
         IntStream.of(0, 1, 2).forEach(host -> cluster.host(host).disk().copyTo(cluster.host(host + 3)));
         cluster.add(0, 95);
     }
@@ -153,7 +163,10 @@ class ClonedDirectoryTest {
         for (int host : hosts) {
             HostDisk disk = cluster.host(host).disk();
             String log = new String(disk.read(MEMBER_LOG), UTF_8);
-            String last = log.lines().filter(line -> line.contains("{\"peers\"")).reduce((earlier, later) -> later).orElseThrow();
+            String last = log.lines()
+                    .filter(line -> line.contains("{\"peers\""))
+                    .reduce((earlier, later) -> later)
+                    .orElseThrow();
             JsonObject record = new JsonObject(last.substring(last.indexOf('{')));
             JsonArray peers = record.getJsonArray("peers");
             assertThat(peers.getJsonObject(peers.size() - 1).getString("node")).isEqualTo("m" + host % 3);

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public record GroupSigns(
         boolean isAnnounced,
         boolean hasFixedPort,
-        int lowerPorts, @Nullable Seeds seeds) {
+        int lowerPorts,
+        @Nullable Seeds seeds) {
     /**
      * The result of a check of the seed nodes.
      *
@@ -24,6 +25,5 @@ public record GroupSigns(
      * @param live the live data members at the other addresses
      * @param hasOldNeighbor whether one of these runs on this host, and running members have had time to find it
      */
-    public record Seeds(
-            List<String> unresolved, List<String> silent, List<String> live, boolean hasOldNeighbor) {}
+    public record Seeds(List<String> unresolved, List<String> silent, List<String> live, boolean hasOldNeighbor) {}
 }

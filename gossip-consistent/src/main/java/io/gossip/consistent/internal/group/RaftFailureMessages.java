@@ -47,11 +47,11 @@ public final class RaftFailureMessages {
     /** {@return what takes the place of {@link #REMEDY} if the voters store their logs} {@code awaited} holds node ids. */
     public static String durableRemedy(List<String> awaited) {
         return (awaited.isEmpty() ? "" : ". It waits for the consistent-data-dir of " + Explanation.names(awaited))
-                + ". Start the missing voters with their directories, at any address, and check the network: the group"
+                + ". Start the missing voters with their directories, at any address, and check the network and the seed nodes: the group"
                 + " resumes when a majority of its last voters is back. If their directories are lost for good, run"
                 + " 'gossip group restart --url URL --node ID' (ConsistentData.restart) at the member with the latest log,"
-                + " which loses the writes that this log lacks. If no member has a log, restore a backup with --from,"
-                + " or add --allow-empty";
+                + " which loses the writes that this log lacks. If no member has a log, pass a backup or a file"
+                + " raft.log.retired-displaced-* to --from. Only if there is neither, add --allow-empty";
     }
 
     public static String parked(String own, String rival) {
@@ -76,8 +76,9 @@ public final class RaftFailureMessages {
 
     public static String copied(String claimant) {
         return "the member " + Explanation.name(claimant)
-                + " runs with a copy of its consistent-data-dir. Give each member a directory"
-                + " of its own, and never copy one. Writes that the copy lacks are kept here, in raft.log.retired-displaced-*";
+                + " runs with a copy of its consistent-data-dir. Writes that the copy lacks are kept here, in"
+                + " raft.log.retired-displaced-*, which 'gossip group restart --from' can restore. Stop the copy, and give"
+                + " each member a directory of its own";
     }
 
     public static String cannotBootstrap(String cause) {

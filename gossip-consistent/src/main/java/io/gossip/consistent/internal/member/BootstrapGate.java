@@ -4,13 +4,13 @@ package io.gossip.consistent.internal.member;
 import static io.gossip.consistent.internal.group.BootstrapTiming.DISCOVERY_MILLIS;
 import static io.gossip.consistent.internal.group.BootstrapTiming.FOUND_MILLIS;
 
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
 import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.consistent.internal.group.GroupSigns;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,7 +114,10 @@ final class BootstrapGate {
         }
         boolean haveBeenFound = seeds.live().isEmpty()
                 ? nowMillis >= FOUND_MILLIS || !signs.hasFixedPort()
-                : seeds.hasOldNeighbor() || seeds.live().stream().anyMatch(seed -> nowMillis - listedSinceMillis.getOrDefault(seed, nowMillis) >= FOUND_MILLIS);
+                : seeds.hasOldNeighbor()
+                        || seeds.live().stream()
+                                .anyMatch(seed ->
+                                        nowMillis - listedSinceMillis.getOrDefault(seed, nowMillis) >= FOUND_MILLIS);
         if (!haveBeenFound) {
             return "the seed nodes have just started, and running members may not have found them yet";
         }
@@ -129,7 +132,6 @@ final class BootstrapGate {
         long skippedMillis = signs.hasFixedPort() ? 0 : DISCOVERY_MILLIS;
         long waitedMillis = signs.lowerPorts() == lowerPorts ? nowMillis - turnsSinceMillis : 0;
         return waitedMillis < signs.lowerPorts() * TURN_MILLIS
-                || skippedMillis + nowMillis
-                        < (signs.isAnnounced() ? EXTENDED_DISCOVERY_MILLIS : DISCOVERY_MILLIS);
+                || skippedMillis + nowMillis < (signs.isAnnounced() ? EXTENDED_DISCOVERY_MILLIS : DISCOVERY_MILLIS);
     }
 }

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import java.util.function.Supplier;
-import java.util.function.LongSupplier;
 import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftGroupNameFormat;
@@ -13,6 +11,8 @@ import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.server.VoterSpreadScorer;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +58,8 @@ final class InitialVotersPaxosDriver {
     }
 
     private BootstrapGate.Facts facts() {
-        return new BootstrapGate.Facts(diskFault.get(), environment.isStartHeld(), liveMembers, environment.groupSigns());
+        return new BootstrapGate.Facts(
+                diskFault.get(), environment.isStartHeld(), liveMembers, environment.groupSigns());
     }
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member has no group. {@code members} are those that can vote. */

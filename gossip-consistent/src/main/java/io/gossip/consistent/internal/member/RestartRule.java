@@ -161,7 +161,8 @@ final class RestartRule {
                         + " s, which is normal during an election or a start. Try again if the outage continues";
             case NO_DATA ->
                 "This member has no data and sees no live voter, so a restart here would lose all data."
-                        + " If all voters are permanently lost, repeat with --allow-empty (HTTP: allow_empty=true)";
+                        + " If all voters are permanently lost, restore a backup or a displaced log with --from."
+                        + " Only if there is neither, repeat with --allow-empty (HTTP: allow_empty=true)";
             case LEASES ->
                 "Other members may still hold locks, which the new group would grant again. Repeat the restart in "
                         + (facts.leaseMillis - facts.outageMillis + 999) / 1_000

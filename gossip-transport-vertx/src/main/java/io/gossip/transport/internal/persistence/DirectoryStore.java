@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.persistence;
 
-import java.util.function.Consumer;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.store.MemberMemory;
@@ -14,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,8 @@ public final class DirectoryStore implements MemberStore {
      *
      * @return the records that must be durable before the node starts
      */
-    public List<MemberRecord> recallPeers(NodeIdentity self, boolean hasSeeds, Consumer<List<MemberMemory.Peer>> contact) {
+    public List<MemberRecord> recallPeers(
+            NodeIdentity self, boolean hasSeeds, Consumer<List<MemberMemory.Peer>> contact) {
         if (storesKeys) {
             return List.of();
         }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.persistence;
 
-import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
@@ -53,7 +53,8 @@ public final class RejoinPeerTracker {
     public void add(List<Peer> persisted) {
         NodeIdentity self = members.self().identity();
         for (Peer peer : persisted) {
-            boolean isSelf = peer.address().equals(self.gossipAddress()) || peer.nodeId().equals(self.nodeId());
+            boolean isSelf =
+                    peer.address().equals(self.gossipAddress()) || peer.nodeId().equals(self.nodeId());
             if (!isSelf && known.size() < MAX_PEERS && known.putIfAbsent(peer.address(), peer) == null) {
                 changed = true;
                 if (liveAt(peer.address()).findAny().isEmpty()) {
