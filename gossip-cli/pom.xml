@@ -43,10 +43,10 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-web</artifactId>
     </dependency>
+    <!-- To check backups and logs. A member of the program has no consistent data. -->
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-consistent</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
@@ -227,7 +227,7 @@
                     <include>io.gossip:gossip-persistence</include>
                     <include>io.gossip:gossip-eventbus</include>
                     <include>io.gossip:gossip-web</include>
-                    <include>io.gossip:gossip-consistent:*:jar:test</include>
+                    <include>io.gossip:gossip-consistent</include>
                     <include>io.gossip:gossip-simulator</include>
                   </includes>
                 </bannedDependencies>

@@ -187,6 +187,11 @@ jobs:
               mvn -pl gossip-cluster-manager -am test -Dtest=ExitHandoverIT -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.drain.seconds=20
             minutes: 10
+          - name: large-backup
+            command: >-
+              mvn -pl gossip-cli -am test -Dtest=LargeBackupIT -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.backup.mib=64
+            minutes: 20
           - name: hung-consumer
             command: >-
               mvn -pl gossip-cluster-manager -am test -Dtest=HungConsumerIT -Dsurefire.failIfNoSpecifiedTests=false

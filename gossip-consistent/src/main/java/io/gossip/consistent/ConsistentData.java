@@ -286,7 +286,7 @@ public final class ConsistentData implements GroupPart {
      */
     public Future<Void> restore(Path file) {
         Objects.requireNonNull(file, "file");
-        return operations.run(() -> backups.restore(file));
+        return operations.run(() -> backups.restore(file)).mapEmpty();
     }
 
     Locks locks() {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.status.BackupDownload;
+import io.gossip.common.internal.status.BackupOrigin;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.consistent.internal.node.Backups;
@@ -22,7 +24,17 @@ record RaftStorageAdmin(DurabilityMonitor monitor, Backups backups, BoundedOpera
     }
 
     @Override
-    public Future<Void> restore(String name) {
+    public Future<BackupDownload> download(boolean allowStale) {
+        return operations.run(() -> backups.download(allowStale));
+    }
+
+    @Override
+    public long lastBackupMillis() {
+        return backups.lastMillis();
+    }
+
+    @Override
+    public Future<BackupOrigin> restore(String name) {
         return operations.run(() -> backups.restoreOwn(name));
     }
 }

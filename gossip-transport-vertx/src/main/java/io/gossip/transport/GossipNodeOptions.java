@@ -1254,6 +1254,22 @@ public class GossipNodeOptions {
         return set(KEEP_VOTE, value);
     }
 
+    /** {@return whether HTTP clients that may write can download a backup of the consistent data} */
+    public boolean isBackupDownload() {
+        return values.get(BACKUP_DOWNLOAD);
+    }
+
+    /**
+     * Sets whether HTTP clients that may write can download a backup, which has all consistent keys and values. It applies to
+     * every HTTP server and mount of this member. On a server without tokens, every client may write.
+     *
+     * @param value the default is false
+     * @return these options
+     */
+    public GossipNodeOptions setBackupDownload(boolean value) {
+        return set(BACKUP_DOWNLOAD, value);
+    }
+
     /** {@return whether SYN-ACK and ACK messages are accepted only from recently contacted addresses} */
     public boolean isSolicitedAnswersOnly() {
         return values.get(SOLICITED_ANSWERS_ONLY);

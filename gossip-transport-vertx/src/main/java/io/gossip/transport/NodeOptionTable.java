@@ -645,6 +645,16 @@ public final class NodeOptionTable {
                             + " their pods.")
             .fixed();
 
+    static final Option<Boolean> BACKUP_DOWNLOAD = OPTIONS.define(CONSISTENT_DATA, "backupDownload", Form.truth())
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(false)
+            .description(
+                    "Whether HTTP clients that may write can download a backup, which has all consistent keys and values.")
+            .guidance(
+                    "It applies to every HTTP server and mount of this member. On a server without tokens, every client may"
+                            + " write. `gossip group backup --output` needs it at the voters.")
+            .fixed();
+
     static final Option<Boolean> SOLICITED_ANSWERS_ONLY = OPTIONS.define(SECURITY, "solicitedAnswersOnly", Form.truth())
             .defaultValue(DEFAULT_SOLICITED_ANSWERS_ONLY)
             .description(

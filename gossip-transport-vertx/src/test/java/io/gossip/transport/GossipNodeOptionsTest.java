@@ -92,6 +92,7 @@ class GossipNodeOptionsTest {
             .put("quorumRecoveryTimeoutMillis", 23_000L)
             .put("maxConsistentBytes", 4_000_000L)
             .put("consistentDataDir", "data")
+            .put("backupDownload", true)
             .put("solicitedAnswersOnly", true)
             .put("randomSeed", -3L)
             .put("seedRefreshMillis", 19L);

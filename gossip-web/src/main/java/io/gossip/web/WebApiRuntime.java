@@ -6,6 +6,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.web.internal.api.BackupDownloadResource;
 import io.gossip.web.internal.api.ChitchatReadRoutes;
 import io.gossip.web.internal.api.ChitchatWriteRoutes;
 import io.gossip.web.internal.api.ConfigReloadResource;
@@ -90,6 +91,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
     private final EventStreamBroadcaster streams;
     private final ChitchatReadRoutes state;
     private final MemberResources members;
+    private final BackupDownloadResource downloads;
     private final HttpAddressAdvertiser announcement;
     private final @Nullable HttpMeters meters;
     private final IntSupplier streamCount = this::openStreams;
@@ -176,8 +178,10 @@ final class WebApiRuntime implements LocalNodeViewListener {
         CachedNodeQuery<Optional<GroupStatus>> groups =
                 new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);
         health.addGroupTo(resources, groups);
-        new RaftGroupResources(service, cluster, groups, new StorageAccess(vertx, options.getAddressPrefix()))
-                .addTo(resources);
+        StorageAccess storage = new StorageAccess(vertx, options.getAddressPrefix());
+        new RaftGroupResources(service, cluster, groups, storage).addTo(resources);
+        downloads = new BackupDownloadResource(vertx, storage);
+        downloads.addTo(resources);
         new ConsistentDataResources(service).addTo(resources);
         new SingletonsResource(new CachedNodeQuery<>(service::singletons, STATUS_MAX_AGE, System::nanoTime))
                 .addTo(resources);
@@ -338,11 +342,12 @@ final class WebApiRuntime implements LocalNodeViewListener {
         }
     }
 
-    /** Withdraws the advertised HTTP address, ends long polls and streams, and stops tracking the node. */
+    /** Withdraws the advertised HTTP address, ends long polls, streams and downloads, and stops tracking the node. */
     Future<Void> close() {
         if (meters != null) {
             meters.release(streamCount);
         }
+        downloads.close();
         // Unsubscribing while the node publishes the withdrawal would make Vert.x warn about a discarded message.
         return announcement.withdraw().eventually(() -> {
             streams.close(STOPPING);

@@ -145,7 +145,7 @@ class ApiFuzzTest {
         }
         if (generated.allowed
                 && method.equals(HttpMethod.POST)
-                && operation.path().equals("/api/v1/group/backup")) {
+                && operation.path().startsWith("/api/v1/group/backup")) {
             assertThat(response.statusCode())
                     .as("a backup without consistent data")
                     .isEqualTo(422);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.cli.console.CommandException;
 import io.gossip.transport.HostPort;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -15,10 +16,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Flow;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -29,6 +35,8 @@ import javax.net.ssl.SSLContext;
  */
 public final class NodeHttpClient {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String BYTES = "application/octet-stream";
+    private static final int MAX_PROBLEM_BYTES = 100_000;
 
     private final NodeUrl url;
     private final Duration timeout;
@@ -140,10 +148,43 @@ public final class NodeHttpClient {
                     ? errors.notANode()
                     : errors.httpError(
                             response.statusCode(),
-                            detail(new String(body.readNBytes(100_000), StandardCharsets.UTF_8)),
+                            detail(new String(body.readNBytes(MAX_PROBLEM_BYTES), StandardCharsets.UTF_8)),
                             token.isPresent());
         } catch (IOException broken) {
             throw errors.of(broken);
+        }
+    }
+
+    /**
+     * Sends a POST request, and copies the bytes of the response to a channel. The timeout also limits each silence within them.
+     *
+     * @return empty after the last byte; or the reason why this member is the wrong one (status 421), with nothing written
+     * @throws IOException if the channel fails
+     */
+    public Optional<String> download(String path, Map<String, String> parameters, WritableByteChannel target)
+            throws IOException {
+        HttpRequest request = request(path, parameters, timeout)
+                .header("Accept", BYTES + ", application/problem+json")
+                .POST(BodyPublishers.noBody())
+                .build();
+        HttpResponse<Flow.Publisher<List<ByteBuffer>>> response = exchange(request, BodyHandlers.ofPublisher());
+        try (ResponseBody body = new ResponseBody(response.body(), url, timeout)) {
+            if (response.statusCode() == 200) {
+                if (!response.headers().firstValue("Content-Type").orElse("").startsWith(BYTES)) {
+                    throw errors.notANode();
+                }
+                body.copyTo(target, Long.MAX_VALUE);
+                return Optional.empty();
+            }
+            ByteArrayOutputStream problem = new ByteArrayOutputStream();
+            body.copyTo(Channels.newChannel(problem), MAX_PROBLEM_BYTES);
+            Optional<String> detail = detail(problem.toString(StandardCharsets.UTF_8));
+            if (response.statusCode() == 421 && detail.isPresent()) {
+                return detail;
+            }
+            // Without a detail, the advice is to check the member's version.
+            throw errors.httpError(
+                    response.statusCode(), detail.filter(any -> response.statusCode() != 404), token.isPresent());
         }
     }
 

@@ -57,6 +57,15 @@ public final class DiagnosisReader {
         }
     }
 
+    /** {@return the addresses of the live voters that advice may name, or none if the member does not tell them} */
+    public List<String> voterUrls() {
+        try {
+            return Commands.voterUrls(group(optional("group")), new HttpEvidenceReader(client).members(Map.of()), url);
+        } catch (CommandException unanswered) {
+            return List.of();
+        }
+    }
+
     private static Finding finding(JsonNode json) {
         Level level = Stream.of(Level.values())
                 .filter(known -> known.label().equals(json.path("level").asText()))

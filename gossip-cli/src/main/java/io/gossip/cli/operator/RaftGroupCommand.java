@@ -6,7 +6,9 @@ import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
+import io.gossip.common.internal.status.BackupOrigin;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class RaftGroupCommand {
     /** The time that a member gets to write or read all data, in addition to {@code --timeout}. */
-    private static final Duration DISK_TIME = Duration.ofMinutes(2);
+    static final Duration DISK_TIME = Duration.ofMinutes(2);
 
     private RaftGroupCommand() {}
 
@@ -34,7 +36,8 @@ public final class RaftGroupCommand {
                 .addSubcommand(new ConsistentListCommand.Locks(streams))
                 .addSubcommand(new ConsistentListCommand.Maps(streams))
                 .addSubcommand(new ConsistentListCommand.Counters(streams))
-                .addSubcommand(new Backup(streams))
+                .addSubcommand(new BackupCommand(streams))
+                .addSubcommand(new InspectCommand(streams))
                 .addSubcommand(new Restart(streams));
     }
 
@@ -166,26 +169,6 @@ public final class RaftGroupCommand {
     }
 
     @Command(
-            name = "backup",
-            description = {
-                "Write a backup of the consistent maps and counters, and print its path.",
-                "Contact a voter. The file is created in that member's consistent-data-dir while the group keeps"
-                        + " working. Move it to another machine."
-            })
-    static final class Backup extends AbstractHttpApiCommand {
-        Backup(CommandStreams streams) {
-            super(streams);
-        }
-
-        @Override
-        int run(NodeHttpClient node) {
-            NodeHttpClient.Response response =
-                    node.withExtraTime(DISK_TIME).send("POST", "/api/v1/group/backup", Map.of());
-            return show(response, Status.text(response.json().path("file")) + "\n");
-        }
-    }
-
-    @Command(
             name = "restart",
             description = {
                 "Start a new Raft group from the data of the contacted member, or from a backup.",
@@ -229,7 +212,29 @@ public final class RaftGroupCommand {
                             parameters("node_id", nodeId, "allow_empty", String.valueOf(allowEmpty), "from", file));
             String own = response.json().path("data_kept").asBoolean() ? "with its maps and counters" : "empty";
             String data = file == null ? own : "from " + TextTable.visible(file);
-            return show(response, "restarted the Raft group on " + TextTable.visible(nodeId) + ", " + data + "\n");
+            JsonNode backup = response.json().path("backup"); // 0.5.0 does not send it
+            show(
+                    response,
+                    "restarted the Raft group on " + TextTable.visible(nodeId) + ", " + data + "\n" + origin(backup));
+            if (backup.path("other_cluster").asBoolean()) {
+                streams.printError("warning: the backup is from another cluster. If that was a mistake, pass the former"
+                        + " log, raft.log.retired-* in this member's consistent-data-dir, to --from");
+            }
+            return DONE;
+        }
+
+        private static String origin(JsonNode backup) {
+            if (!backup.isObject()) {
+                return "";
+            }
+            BackupOrigin origin = new BackupOrigin(
+                    backup.path("cluster_id").asText(""),
+                    backup.path("group").asText(),
+                    backup.hasNonNull("time")
+                            ? Instant.parse(backup.path("time").asText()).toEpochMilli()
+                            : 0,
+                    backup.path("stale").asBoolean());
+            return TextTable.visible(origin.describe(System.currentTimeMillis())) + "\n";
         }
     }
 }

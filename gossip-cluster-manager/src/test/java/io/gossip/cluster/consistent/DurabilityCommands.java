@@ -37,7 +37,7 @@ final class DurabilityCommands {
                         Objects.requireNonNull(storage.latest().log()).index());
             case PROBLEMS -> Future.succeededFuture(Health.describe(Health.problems(node)));
             case BACKUP -> storage.backup();
-            case RESTORE -> storage.restore(argument);
+            case RESTORE -> storage.restore(argument).mapEmpty();
             case LOG_IN -> logIn(sessions(vertx), argument);
             case LOG_OUT -> sessions(vertx).delete(argument);
             case USER ->

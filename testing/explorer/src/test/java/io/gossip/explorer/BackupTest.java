@@ -4,6 +4,8 @@ package io.gossip.explorer;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.status.BackupDownload;
+import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
 import io.gossip.junit.ClusterTest;
@@ -11,6 +13,7 @@ import io.gossip.junit.Fault;
 import io.gossip.junit.TestCluster;
 import io.gossip.junit.TestMember;
 import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -93,6 +96,62 @@ class BackupTest {
         assertThat(cluster.await(data.map("m").get("key"))).isEqualTo("value");
         cluster.runFor(ofSeconds(30));
         assertThat(cluster.await(data.map("m").size())).isZero();
+    }
+
+    private static StorageAdmin storage(TestMember member) {
+        return StorageAdmin.of(Objects.requireNonNull(member.manager().node())).orElseThrow();
+    }
+
+    private static String download(TestCluster cluster, TestMember member, boolean allowStale) {
+        BackupDownload download = cluster.await(storage(member).download(allowStale));
+        StringBuilder file = new StringBuilder();
+        for (byte[] piece = download.next(); piece != null; piece = download.next()) {
+            file.append(new String(piece, StandardCharsets.ISO_8859_1));
+        }
+        download.end(null);
+        return file.toString();
+    }
+
+    @ClusterTest
+    void aBackupSavesTheDataThatIsOnlyInMemoryAfterAllLogsAreDeleted(TestCluster cluster) {
+        cluster.options().setBackupDownload(true);
+        List<TestMember> members = start(cluster);
+        cluster.await(data(members.get(0)).counter("invoices").addAndGet(7));
+        cluster.runFor(ofSeconds(30)); // the end of the writer's session is a write too
+        members.forEach(member -> member.disk().wipe());
+
+        for (TestMember voter : members) {
+            assertThat(download(cluster, voter, false)).contains("invoices");
+        }
+        assertThat(cluster.await(data(members.get(1)).counter("invoices").get()))
+                .isEqualTo(7);
+    }
+
+    @ClusterTest
+    void aVoterThatResumesWithoutAQuorumExportsItsWholeLog(TestCluster cluster) {
+        cluster.options().setBackupDownload(true);
+        List<TestMember> members = start(cluster);
+        TestMember voter = members.get(0);
+        cluster.await(data(voter).counter("invoices").addAndGet(7));
+        cluster.runFor(ofSeconds(1));
+        members.forEach(TestMember::powerOff);
+        cluster.await(voter.restart());
+
+        assertThat(cluster.awaitFailure(storage(voter).download(false))).hasMessageContaining("--allow-stale");
+        assertThat(download(cluster, voter, true)).contains("invoices");
+    }
+
+    @ClusterTest
+    void aRestoreLogsTheClusterAndTheAgeOfTheBackup(TestCluster cluster) {
+        ConsistentData data = data(start(cluster).get(0));
+        Path file = cluster.await(data.backup());
+        cluster.runFor(ofSeconds(130));
+
+        cluster.await(data.restore(file));
+
+        assertThat(cluster.timeline())
+                .contains("taken from the cluster " + cluster.options().getClusterId(), "(2 min ago)")
+                .doesNotContain("another cluster");
     }
 
     @ClusterTest

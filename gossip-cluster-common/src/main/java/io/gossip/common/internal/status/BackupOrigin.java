@@ -19,6 +19,20 @@ public record BackupOrigin(String clusterId, String group, long millis, boolean 
         return clusterId.isEmpty() && millis == 0;
     }
 
+    /** {@return whether it is known to come from another cluster than this one} */
+    public boolean isForeignTo(String ownClusterId) {
+        return !isLog() && !clusterId.equals(ownClusterId);
+    }
+
+    /** {@return a clause that names the cluster and the age} */
+    public String describe(long nowMillis) {
+        if (isLog()) {
+            return "the file is a Raft log, which records neither its cluster nor its time";
+        }
+        return "the backup was taken from the cluster " + Explanation.name(clusterId) + " at "
+                + describeTime(millis, nowMillis) + (isStale ? ", without a quorum, so its data may be older" : "");
+    }
+
     /** {@return a time with its age, such as {@code 2026-12-30T12:00:00Z (3 h ago)}} */
     public static String describeTime(long millis, long nowMillis) {
         Instant time = Instant.ofEpochMilli(millis);

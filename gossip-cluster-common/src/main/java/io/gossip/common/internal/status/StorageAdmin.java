@@ -19,6 +19,17 @@ public interface StorageAdmin {
     /** Writes a backup into this member's directory, and returns its path. */
     Future<Path> backup();
 
+    /**
+     * Begins a download, which the caller must {@linkplain BackupDownload#end end}.
+     *
+     * @param allowStale whether to export this member's state without asking the group
+     * @return fails with {@link BackupDownload.RefusedException}, or with another {@link IllegalStateException} without a quorum
+     */
+    Future<BackupDownload> download(boolean allowStale);
+
+    /** {@return the wall-clock time of the last linearizable backup that this process has written or sent, or 0} */
+    long lastBackupMillis();
+
     /** Starts a new group from a file in this member's directory. Any other name fails with {@link IllegalArgumentException}. */
-    Future<Void> restore(String name);
+    Future<BackupOrigin> restore(String name);
 }

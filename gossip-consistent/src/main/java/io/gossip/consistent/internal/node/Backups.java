@@ -1,46 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.consistent.internal.member.LocalRaftGroupView;
+import io.gossip.common.internal.status.BackupDownload;
+import io.gossip.common.internal.status.BackupDownload.RefusedException;
+import io.gossip.common.internal.status.BackupOrigin;
 import io.gossip.consistent.internal.member.RaftGroupMember;
-import io.gossip.consistent.internal.message.StoredGroup;
-import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.state.RestoredState;
 import io.gossip.consistent.internal.storage.Backup;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
-/**
- * Writes and restores backups, one at a time. Confined to the node's context.
- *
- * <p>A backup is linearizable at any voter, without a message of its own. A fencing token is a position in the log, so the
- * voter takes a lock, and exports its state once it has applied the grant.
- */
+/** Writes and restores backups, one at a time, and begins their downloads. Confined to the node's context. */
 public final class Backups {
-    private static final long TIMEOUT_MILLIS = 10_000;
-    private static final long POLL_MILLIS = 20;
-
     private final GossipNode node;
     private final GossipRaftMemberEnvironment environment;
     private final RaftGroupMember member;
     private final Environment machine;
+    private final BackupSource source;
+    private final BackupDownloads downloads;
+    private final AtomicLong lastMillis = new AtomicLong();
     private boolean isBusy;
 
     public Backups(GossipNode node, GossipRaftMemberEnvironment environment) {
@@ -48,49 +37,49 @@ public final class Backups {
         this.environment = environment;
         this.member = environment.member();
         this.machine = Environment.of(environment.context().owner());
+        this.source = new BackupSource(node, environment);
+        this.downloads = new BackupDownloads(
+                node, environment, source, millis -> lastMillis.accumulateAndGet(millis, Math::max));
     }
 
     /** {@return the new file in this member's directory} */
     public CompletableFuture<Path> write() {
         return run(cause -> "Cannot write a backup: " + cause, () -> {
             Path directory = directory();
-            RaftReplicaServer replica = member.replica();
-            if (replica == null || !member.view().votes()) {
-                throw notAVoter();
-            }
-            return Future.fromCompletionStage(member.acquire("gossip:backup/" + node.self(), TIMEOUT_MILLIS))
-                    .compose(lock -> {
-                        lock.release();
-                        return Future.<Backup>future(result -> exportAt(lock.token(), replica, TIMEOUT_MILLIS, result));
-                    })
-                    .compose(backup -> store(backup, directory));
+            return source.current().compose(backup -> store(backup, directory));
         });
     }
 
-    private void exportAt(long token, RaftReplicaServer replica, long remainingMillis, Promise<Backup> result) {
-        String failure = member.storage().failure();
-        if (failure != null) {
-            result.fail("this member has stopped voting, because " + failure);
-        } else if (replica != member.replica() || remainingMillis <= 0) {
-            result.fail("this member lags behind the leader, or has been replaced as a voter. Try again at the leader");
-        } else if (replica.highestToken() < token) {
-            environment.setTimer(POLL_MILLIS, () -> exportAt(token, replica, remainingMillis - POLL_MILLIS, result));
-        } else {
-            StoredGroup group =
-                    new StoredGroup(Objects.requireNonNull(member.view().group()), List.of(), List.of());
-            result.complete(new Backup(node.clusterId(), group, environment.wallMillis(), replica.export()));
-        }
+    /** {@return a download, which the caller must end} */
+    public CompletableFuture<BackupDownload> download(boolean allowStale) {
+        CompletableFuture<BackupDownload> result = new CompletableFuture<>();
+        downloads.begin(allowStale).onComplete(result::complete, failure -> {
+            String message = "Cannot take a backup: " + describe(failure);
+            if (!allowStale && member.view().trouble() != null) {
+                message +=
+                        ". To export what this member has, which may be outdated, add --allow-stale (HTTP: allow_stale=true)";
+            }
+            result.completeExceptionally(
+                    failure instanceof RefusedException refusal
+                            ? new RefusedException(refusal.reason(), message)
+                            : new IllegalStateException(message, failure));
+        });
+        return result;
+    }
+
+    /** {@return the time of the last linearizable backup that was written or sent completely, or 0} Any thread may call it. */
+    public long lastMillis() {
+        return lastMillis.get();
     }
 
     private Future<Path> store(Backup backup, Path directory) {
-        Path file = directory.resolve("backup-"
-                + DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSX", Locale.ROOT)
-                        .format(Instant.ofEpochMilli(backup.createdMillis()).atOffset(ZoneOffset.UTC)));
+        Path file = directory.resolve(Backup.fileName(backup.createdMillis()));
         long randomSeed = environment.random().nextLong();
         return Workers.IO
                 .call(environment.context(), () -> backup.write(machine.disk(), file, randomSeed))
                 .map(bytes -> {
                     environment.info("Wrote a backup of the consistent data to " + file + " (" + bytes + " bytes)");
+                    lastMillis.accumulateAndGet(backup.createdMillis(), Math::max);
                     return file;
                 });
     }
@@ -101,7 +90,7 @@ public final class Backups {
      *
      * @throws IllegalArgumentException if the name is not that of such a file in this member's directory
      */
-    public CompletableFuture<Void> restoreOwn(String name) {
+    public CompletableFuture<BackupOrigin> restoreOwn(String name) {
         Path directory = directory();
         Path file = directory.resolve(name);
         if (!directory.equals(file.getParent())
@@ -112,8 +101,8 @@ public final class Backups {
         return restore(file);
     }
 
-    /** {@return completes when the new group is stored} */
-    public CompletableFuture<Void> restore(Path file) {
+    /** {@return the origin of the file, when the new group is stored} */
+    public CompletableFuture<BackupOrigin> restore(Path file) {
         return run(
                 cause -> "Cannot restore " + (cause.contains(file.toString()) ? "the backup" : file) + ": " + cause,
                 () -> Workers.IO
@@ -121,14 +110,19 @@ public final class Backups {
                         .compose(backup -> replaceGroup(backup, file)));
     }
 
-    private Future<Void> replaceGroup(Backup backup, Path file) {
+    private Future<BackupOrigin> replaceGroup(Backup backup, Path file) {
         member.restore(current -> RestoredState.of(backup.state(), current, environment.wallMillis()));
+        BackupOrigin origin = backup.origin();
         return Future.fromCompletionStage(member.storage().flushed())
                 .onSuccess(stored -> environment.warn(
                         "Restarted the Raft group on this member at an operator's request, with the maps"
-                                + " and counters of " + file + ", from the group "
-                                + backup.group().name()
-                                + ". Later writes are undone, so counters may repeat numbers"));
+                                + " and counters of " + file + ", from the group " + origin.group() + "; "
+                                + origin.describe(environment.wallMillis())
+                                + (origin.isForeignTo(node.clusterId())
+                                        ? ". That is another cluster than this one, " + node.clusterId()
+                                        : "")
+                                + ". Later writes are undone, so counters may repeat numbers"))
+                .map(origin);
     }
 
     private Path directory() {
@@ -138,17 +132,6 @@ public final class Backups {
                     "this member has no consistent-data-dir, which holds the backups. Use a voter that has one");
         }
         return Path.of(directory).toAbsolutePath();
-    }
-
-    private IllegalStateException notAVoter() {
-        LocalRaftGroupView view = member.view();
-        return new IllegalStateException(
-                view.voters().isEmpty()
-                        ? Objects.requireNonNullElse(view.trouble(), "this member knows no live voter yet. Try again")
-                        : "this member is not a voter. Use one of "
-                                + view.voters().stream()
-                                        .map(environment::nodeId)
-                                        .collect(Collectors.joining(", ")));
     }
 
     private <T> CompletableFuture<T> run(UnaryOperator<String> explain, Supplier<Future<T>> task) {

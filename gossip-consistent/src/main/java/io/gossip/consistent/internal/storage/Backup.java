@@ -9,8 +9,12 @@ import io.gossip.transport.internal.environment.Disk;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +27,13 @@ import java.util.function.Consumer;
  */
 public record Backup(
         String clusterId, StoredGroup group, long createdMillis, List<List<StateMachineSnapshotEntry>> state) {
+    /** {@return the name for the file of a backup, which sorts by its time} */
+    public static String fileName(long createdMillis) {
+        return "backup-"
+                + DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSX", Locale.ROOT)
+                        .format(Instant.ofEpochMilli(createdMillis).atOffset(ZoneOffset.UTC));
+    }
+
     /** Writes a file that does not exist yet, durably and completely or not at all, and returns its length. Blocks. */
     public long write(Disk disk, Path path, long randomSeed) throws IOException {
         if (disk.exists(path)) {

@@ -311,6 +311,14 @@ public final class NodeMeters {
                 "Size of the stored Raft log",
                 BYTES,
                 facts -> facts.log() == null ? 0 : facts.log().bytes());
+        gauge(
+                "gossip.consistent.backup.timestamp.seconds",
+                "Unix time of the last backup that this process has written or sent, else 0",
+                "seconds",
+                it -> StorageAdmin.of(it.node)
+                                .map(StorageAdmin::lastBackupMillis)
+                                .orElse(0L)
+                        / 1e3);
     }
 
     private void storageGauge(

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.common.internal.status.BackupOrigin;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
@@ -19,6 +20,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -87,7 +89,7 @@ public final class RaftGroupResources {
         return zones;
     }
 
-    // The file stays at the member, so that no token gives access to values.
+    // The file stays at the member, so this needs no setting.
     private void backup(RoutingContext context) {
         RequestParameters.of(context);
         service.status()
@@ -113,11 +115,22 @@ public final class RaftGroupResources {
                                         + " whose data the new group should keep (--url), with that member's id in 'node_id' (--node)");
                     }
                     return file == null
-                            ? service.restartGroup(allowEmpty)
-                            : storage.call(own -> own.restore(file)).map(true);
+                            ? service.restartGroup(allowEmpty).map(kept -> JsonObject.of("data_kept", kept))
+                            : storage.call(own -> own.restore(file))
+                                    .map(origin -> JsonObject.of("data_kept", true, "backup", json(origin)));
                 })
-                .onComplete(
-                        kept -> UncachedJsonResponder.send(context, JsonObject.of("data_kept", kept)),
-                        FailureResponder.to(context));
+                .onComplete(body -> UncachedJsonResponder.send(context, body), FailureResponder.to(context));
+    }
+
+    private JsonObject json(BackupOrigin origin) {
+        return JsonObject.of("cluster_id", origin.isLog() ? null : origin.clusterId())
+                .put("group", origin.group())
+                .put(
+                        "time",
+                        origin.isLog()
+                                ? null
+                                : Instant.ofEpochMilli(origin.millis()).toString())
+                .put("stale", origin.isStale())
+                .put("other_cluster", origin.isForeignTo(cluster.current().clusterId()));
     }
 }

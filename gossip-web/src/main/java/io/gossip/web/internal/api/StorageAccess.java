@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.common.internal.status.BackupDownload;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.common.internal.status.StorageProblems;
@@ -17,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reaches the storage of the local member's consistent data for {@link RaftGroupResources}. Futures complete on the caller's context. */
+/** Reaches the storage of the local member's consistent data. Futures complete on the caller's context. */
 public final class StorageAccess {
     private final Vertx vertx;
     private final GossipAddresses addresses;
@@ -72,7 +73,9 @@ public final class StorageAccess {
 
     private static Throwable problem(Throwable failure) {
         String detail = String.valueOf(failure.getMessage());
-        if (failure instanceof IllegalArgumentException) {
+        if (failure instanceof BackupDownload.RefusedException) {
+            return failure; // its resource chooses the status
+        } else if (failure instanceof IllegalArgumentException) {
             return new HttpProblemException(400, detail);
         }
         return failure instanceof IllegalStateException ? new HttpProblemException(422, detail) : failure;

@@ -76,6 +76,16 @@ public final class Commands {
                 + (voters.isEmpty() ? "" : ", a voter of " + Explanation.name(String.valueOf(group.group()))) + legend;
     }
 
+    /** {@return the advertised HTTP addresses of the live voters that may get the token of a client of {@code url}} */
+    public static List<String> voterUrls(GroupStatus group, List<ListedMember> members, String url) {
+        return members.stream()
+                .filter(member -> member.isLive()
+                        && group.voters().contains(member.identity().nodeId()))
+                .flatMap(member -> member.http().filter(http -> mayGetToken(member.identity(), http, url)).stream())
+                .map(http -> argument(http, "URL"))
+                .toList();
+    }
+
     /** A pasted command sends the operator's token, so it must neither go to another host than the member's nor drop TLS. */
     private static boolean mayGetToken(NodeIdentity member, String advertised, String url) {
         if (url.startsWith(SECURE) && !advertised.startsWith(SECURE)) {
