@@ -23,6 +23,7 @@ enum SessionMetric {
     JOIN_TIME("joinSeconds", "a new member is ready, JVM start included, median", "%,.1f s", Better.LOWER),
     COPY_TIME("copySeconds", "a plain socket copy of the values, JVM start included", "%,.1f s", Better.UNRANKED),
     FIRST_READ_TIME("firstReadSeconds", "a new member has read a session, median", "%,.1f s", Better.LOWER),
+    MIGRATION_TIME("migrationSeconds", "a new member has all its entries, median", "%,.1f s", Better.LOWER),
     JOIN_WRITE_TIME("joinWriteMillis", "longest write of another member during a join", "%,.0f ms", Better.LOWER),
     JOIN_LAGGING("joinLagging", "members that reported a lagging member during a join", "%,.0f", Better.UNRANKED),
     JOIN_ENTRIES("joinEntries", "entries that a new member sees, minimum", "%,.0f", Better.UNRANKED),

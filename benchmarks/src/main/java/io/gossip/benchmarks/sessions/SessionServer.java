@@ -96,7 +96,17 @@ public final class SessionServer extends VerticleBase {
                 .respond(request -> Future.succeededFuture(
                         ((VertxInternal) vertx).clusterManager().getNodes().size()));
         router.get("/heap").respond(request -> vertx.executeBlocking(Heap::bytesAfterGc));
+        router.get("/hazelcast-safe").respond(request -> vertx.executeBlocking(this::isHazelcastSafe));
         return vertx.createHttpServer().requestHandler(router).listen(port, HOST);
+    }
+
+    /** Asks whether all partitions and their backups are in place. The other sides lack these classes. */
+    private Object isHazelcastSafe() throws ReflectiveOperationException {
+        Object result = ((VertxInternal) vertx).clusterManager();
+        for (String getter : List.of("getHazelcastInstance", "getPartitionService", "isClusterSafe")) {
+            result = result.getClass().getMethod(getter).invoke(result);
+        }
+        return result;
     }
 
     private static <T> void post(Router router, String path, Function<String, Future<T>> action) {

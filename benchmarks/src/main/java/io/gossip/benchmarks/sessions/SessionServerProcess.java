@@ -68,6 +68,11 @@ final class SessionServerProcess {
         return Integer.parseInt(get("/size"));
     }
 
+    /** Returns whether a new member that has read a session has all its entries. Only Hazelcast migrates them later. */
+    boolean hasMigrated() {
+        return side != Side.HAZELCAST || Boolean.parseBoolean(get("/hazelcast-safe"));
+    }
+
     long heapBytesAfterGc() {
         return Long.parseLong(get("/heap"));
     }

@@ -320,10 +320,11 @@ final class SideRun {
         result.putDetail("heapMibPerMember", heaps);
     }
 
-    /** The first read is timed too, because a side may be ready early and fetch or locate the map only when it is first used. */
+    /** A side may be ready early, fetch or locate the map only when it is first used, and migrate its entries after that. */
     private void measureJoins() throws IOException {
         List<Double> ready = new ArrayList<>();
         List<Double> firstRead = new ArrayList<>();
+        List<Double> migrated = new ArrayList<>();
         List<Integer> entries = new ArrayList<>();
         result.putDetail("joinSeconds", ready);
         result.putDetail("firstReadSeconds", firstRead);
@@ -344,6 +345,9 @@ final class SideRun {
             }
             firstRead.add(secondsSince(joinStart));
             result.put(SessionMetric.FIRST_READ_TIME, median(firstRead));
+            deadline.pollUntil(Duration.ofMillis(100), member::hasMigrated);
+            migrated.add(secondsSince(joinStart));
+            result.put(SessionMetric.MIGRATION_TIME, median(migrated));
             endProbes();
             entries.add(member.entries());
             putEntries(SessionMetric.JOIN_ENTRIES, "a new member", entries);
