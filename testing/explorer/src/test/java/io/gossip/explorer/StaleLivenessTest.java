@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
+import static io.gossip.explorer.Expect.passes;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -36,6 +41,41 @@ class StaleLivenessTest {
 
             assertThat(live(simulation, members.get(1))).hasSize(4).doesNotContain(lost);
         });
+    }
+
+    @Test
+    void aResumedMemberWithoutALifeLineSendsNoRequestsToALostWorker() {
+        passes(
+                Scenario.of(1, 3, Seeds.NAME)
+                        .with(Trait.NO_LIFE_LINE)
+                        .startAll()
+                        .start(901)
+                        .sleep(5_000)
+                        .pause(2, 30_000)
+                        .powerOff(901)
+                        .sleep(40_000),
+                Checker.AVAILABILITY);
+    }
+
+    @Test
+    void aYoungMemberSendsNoRequestsToTheWorkersThatWereLostDuringItsPause() {
+        passes(
+                Scenario.of(2, 5, Seeds.FIRST)
+                        .startAll()
+                        .start(901)
+                        .start(902)
+                        .start(903)
+                        .sleep(6_000)
+                        .kill(2)
+                        .startElsewhere(2)
+                        .awaitReady(2)
+                        .sleep(5_000)
+                        .pause(2, 98_000)
+                        .sleep(11_000)
+                        .powerOff(901)
+                        .powerOff(903)
+                        .sleep(100_000),
+                Checker.AVAILABILITY);
     }
 
     @Test
