@@ -42,6 +42,25 @@ class GroupScenarioTest {
     }
 
     @Test
+    void aVoterThatMissedTheBootstrapHelpsToElectTheNextLeader() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.TWO_NAMES)
+                .start(1)
+                .start(2)
+                .start(3)
+                .sleep(32)
+                .split(2, 12_000)
+                .sleep(8_000)
+                .suspend(1, 40_000);
+
+        Outcome outcome = passes(scenario, Checker.AVAILABILITY);
+
+        assertThat(outcome.history().groups.values())
+                .singleElement()
+                .satisfies(
+                        group -> assertThat(group.votersAt(5_000).committed()).hasSize(3));
+    }
+
+    @Test
     void theLastVoterHandsTheGroupToASeedNodeThatItDoesNotKnowYet() {
         Scenario scenario = cluster(2, Seeds.FIRST).restart(1).stop(2).awaitEnd(2);
 
