@@ -155,6 +155,22 @@ class ReceiptTest {
     }
 
     @Test
+    void confirmsWriteBehindManyValuesThatFillDatagramsWithoutARound() {
+        datagramBytes = 1_232;
+        startAll(3, 0);
+        VirtualCluster.Node writer = nodes.get(0);
+        for (int i = 10; i < 60; i++) {
+            String key = "key" + i;
+            writer.with(access -> access.set(key, "x".repeat(1_125)));
+        }
+
+        writeAndAwait(writer, "red");
+        cluster.run(Duration.ofMillis(500));
+
+        assertThat(settled(writer)).containsExactly(Set.of());
+    }
+
+    @Test
     void successorAtSameAddressMustConfirmAgain() {
         startAll(2, 0);
         VirtualCluster.Node writer = nodes.get(0);

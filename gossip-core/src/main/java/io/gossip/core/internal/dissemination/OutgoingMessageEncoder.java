@@ -57,6 +57,7 @@ public final class OutgoingMessageEncoder {
     private final DeltaContentPolicy policy;
     private final PeerPathMtuTable paths;
     private boolean partialDigest;
+    private boolean wasRequestBlocked;
     private boolean wasDeltaEmpty;
 
     /** The total for all peers, which spares most datagrams a lookup. */
@@ -300,6 +301,7 @@ public final class OutgoingMessageEncoder {
         int maxBytes = members.config().maxDatagramBytes();
         int limitBytes = paths.limitBytes(target, maxBytes);
         ByteBudget budget = beginReceipt(member, limitBytes);
+        wasRequestBlocked = false;
         if (asks && isDownloading(member, ownFromVersion)) {
             addNothingNew(members.self, ownFromVersion, budget);
         } else if (asks) {
@@ -314,11 +316,17 @@ public final class OutgoingMessageEncoder {
             }
             count(own);
             if (own.isEmpty()) { // a value that fills a datagram is sent separately
+                wasRequestBlocked = deltas.wasCut();
                 addNothingNew(members.self, ownFromVersion, budget);
             }
         }
         writer.endDelta();
         return writer.finish();
+    }
+
+    /** Returns whether the receipt request that was just encoded had no room for the next entry, which only a push can carry. */
+    boolean wasRequestBlocked() {
+        return wasRequestBlocked;
     }
 
     /** Returns whether the receipt request that was just encoded with these arguments has all later local versions. */

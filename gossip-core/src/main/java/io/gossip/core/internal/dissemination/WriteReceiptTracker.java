@@ -229,7 +229,16 @@ public final class WriteReceiptTracker {
         solicited.asked(target, nowNanos);
         ProtocolVersion protocol = versions.towards(target);
         if (Long.compareUnsigned(peer.reported, version) < 0) {
-            send(outgoing.receipt(protocol, peer.member, peer.askedFrom, true), DatagramType.ACK, target);
+            byte[] request = outgoing.receipt(protocol, peer.member, peer.askedFrom, true);
+            if (outgoing.wasRequestBlocked()) { // the rounds would carry about one such entry a second
+                int maxBytes = members.config().maxDatagramBytes();
+                send(
+                        outgoing.push(protocol, Map.of(members.self, peer.askedFrom), target, maxBytes)
+                                .datagram(),
+                        DatagramType.ACK,
+                        target);
+            }
+            send(request, DatagramType.ACK, target);
         } else { // a receipt has shown the version, and only its sender is in doubt
             byte[] syn = protocol == ProtocolVersion.V2 ? outgoing.synAboutSelf() : outgoing.syn(protocol, target);
             send(syn, DatagramType.SYN, target);
