@@ -138,6 +138,48 @@ class EventBusTest {
         });
     }
 
+    /** The first message after the stall comes before or after the overdue ping. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, true"})
+    void aSenderThatWasStalledLosesNothingInAConnectionThatAFirewallHasForgotten(boolean hasSecret, boolean isFirst) {
+        run(hasSecret, bus -> {
+            bus.simulation.network().forgetIdleConnections(bus.sender.host(), ofSeconds(21));
+            for (int round = 0; round < 2; round++) {
+                bus.stream(1);
+                bus.sender.stallApplication().endAfter(ofSeconds(21));
+                bus.simulation.sleep(ofMillis(isFirst ? 20_000 : 21_010));
+
+                bus.stream(1);
+
+                assertThat(bus.received).isEqualTo(bus.all());
+                bus.stream(45);
+                assertThat(bus.received).isEqualTo(bus.all());
+                assertThat(bus.problems()).isEmpty();
+            }
+        });
+    }
+
+    /** The consumer resumes later than the sender, and still has earlier messages to read. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSenderThatWasStalledKeepsAConnectionThatWorksAndItsOrder(boolean hasSecret) {
+        run(hasSecret, bus -> {
+            bus.stream(1);
+            Connection before = bus.connections().get(0);
+            Fault block = bus.consumer.stallApplication();
+            bus.stream(2);
+            bus.sender.stallApplication().endAfter(ofSeconds(25));
+
+            bus.stream(12);
+            block.end();
+            bus.stream(5);
+
+            assertThat(bus.received).isEqualTo(bus.all());
+            assertThat(before.isOpen()).isTrue();
+            assertThat(bus.connections()).hasSize(1);
+        });
+    }
+
     @Test
     void aConnectionIsStillWatchedWhenTheVerticleThatOpenedItHasEnded() {
         run(false, bus -> {

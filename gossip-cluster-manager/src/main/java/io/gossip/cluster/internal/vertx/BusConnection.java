@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.internal.ContextInternal;
@@ -35,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Time is the running time of the connection's event loop, so a pause of this member is not held against the other.
  *
+ * <p>A stalled event loop sends no pings, so a firewall may forget the connection. If it has been idle for longer than the ping interval,
+ * messages are therefore held until the overdue ping is answered, on this socket or on a {@link SpareSocket} that then replaces it. No
+ * message is written twice.
+ *
  * <p><b>Threads:</b> thread-safe. The fields that are not volatile are confined to the context.
  */
 final class BusConnection {
@@ -50,6 +55,9 @@ final class BusConnection {
 
     /** Vert.x closes the bus before the member hands over its data, so a slow member must not delay that for long. */
     private static final long SHUTDOWN_MILLIS = 10_000;
+
+    /** A ping that is later than this shows a stall. */
+    private static final long OVERDUE_MILLIS = 500;
 
     /** Vert.x encodes into buffers of at least 1 KiB that grow by doubling. A queue of this size keeps exact copies, and no bodies. */
     private static final long COMPACT_BYTES = 256 * 1024;
@@ -71,6 +79,7 @@ final class BusConnection {
     private final Environment environment;
     private final BusBacklog backlog;
     private final BusBacklog.Account account;
+    private final long pingMillis;
     private final long pingReplyMillis;
     private final Supplier<Future<NetSocket>> dialer;
     private final SocketWriter writer = new SocketWriter();
@@ -78,6 +87,8 @@ final class BusConnection {
     private volatile String member = UNKNOWN_MEMBER;
     private volatile Handler<Buffer> holder = pong -> {};
     private volatile boolean awaitsPong;
+    private volatile long lastTrafficMillis;
+    private @Nullable SpareSocket spare;
     private State state = State.IN_USE;
     private boolean isWatched;
     private long silentMillis;
@@ -87,14 +98,15 @@ final class BusConnection {
             BusConnections.Client client,
             ContextInternal context,
             BusBacklog backlog,
-            long pingReplyMillis,
+            EventBusOptions options,
             Supplier<Future<NetSocket>> dialer) {
         this.client = client;
         this.context = context;
         this.environment = Environment.of(context.owner());
         this.backlog = backlog;
         this.account = backlog.newAccount();
-        this.pingReplyMillis = pingReplyMillis;
+        this.pingMillis = options.getClusterPingInterval();
+        this.pingReplyMillis = options.getClusterPingReplyInterval();
         this.dialer = dialer;
         this.closed = context.promise();
     }
@@ -119,7 +131,7 @@ final class BusConnection {
             // A proxy, because the interface differs between versions of Vert.x.
             opened.complete((NetSocket) Proxy.newProxyInstance(
                     NetSocket.class.getClassLoader(), new Class<?>[] {NetSocketInternal.class}, this::invoke));
-            dial();
+            dial().onComplete(this::connected, this::connectFailed);
         });
         return opened.future();
     }
@@ -183,9 +195,10 @@ final class BusConnection {
 
     private Future<Void> write(Buffer frame) {
         if (frame.getByte(CODEC_OFFSET) == PING_CODEC) {
-            awaitsPong = true;
-            context.runOnContext(now -> watch());
-            return writer.write(frame);
+            return ping(frame);
+        }
+        if (isPingOverdue()) {
+            holdIfPingOverdue();
         }
         int length = frame.length();
         boolean isBehind = account.bytes() > COMPACT_BYTES;
@@ -196,15 +209,68 @@ final class BusConnection {
         }
         return writer.write(isBehind ? Buffer.buffer(length).appendBuffer(frame) : frame)
                 .onComplete((written, failure) -> {
+                    lastTrafficMillis = monotonicMillis();
                     account.remove(length);
                     writer.countWrite();
                 });
     }
 
-    private void dial() {
+    /** A socket with queued messages is never replaced, because later ones would overtake them. */
+    private boolean isPingOverdue() {
+        return !awaitsPong
+                && !writer.isHeld()
+                && account.bytes() == 0
+                && monotonicMillis() - lastTrafficMillis > pingMillis + OVERDUE_MILLIS;
+    }
+
+    /** The lock keeps a hold from beginning after the ping that would end it. */
+    private synchronized void holdIfPingOverdue() {
+        if (isPingOverdue()) {
+            writer.hold();
+        }
+    }
+
+    private Future<Void> ping(Buffer frame) {
+        synchronized (this) {
+            holdIfPingOverdue();
+            awaitsPong = true;
+        }
+        context.runOnContext(now -> watch());
+        NetSocket socket = writer.socket();
+        if (socket == null || !writer.isHeld() || state == State.CLOSED) {
+            return writer.write(frame);
+        }
+        spare = new SpareSocket(context, this::monotonicMillis, dial(), frame.copy());
+        spare.won().onSuccess(winner -> {
+            socket.handler(late -> {}).closeHandler(now -> {}).exceptionHandler(discarded -> {});
+            socket.close();
+            connected(winner.socket());
+            ponged(winner.pong());
+        });
+        return socket.write(frame);
+    }
+
+    private void ponged(Buffer pong) {
+        lastTrafficMillis = monotonicMillis();
+        awaitsPong = false;
+        account.allowBursts(client.dropsBodies());
+        silentMillis = 0;
+        holder.handle(pong);
+    }
+
+    /** A blocked consumer gets as much time for the TLS handshake as it would get without TLS. */
+    private Future<NetSocket> dial() {
         Promise<NetSocket> dialed = context.promise();
         dialer.get().onComplete(dialed);
-        dialed.future().onComplete(this::connected, this::connectFailed);
+        return dialed.future().recover(cause -> {
+            boolean isBlocked = cause instanceof SslHandshakeTimeoutException
+                    || cause.getCause() instanceof SslHandshakeTimeoutException;
+            return isBlocked && isOpen() && writer.isHeld() ? dial() : Future.failedFuture(cause);
+        });
+    }
+
+    private boolean isOpen() {
+        return state == State.IN_USE || state == State.RETIRED;
     }
 
     private void connected(NetSocket socket) {
@@ -213,26 +279,40 @@ final class BusConnection {
             return;
         }
         socket.handler(pong -> {
-            awaitsPong = false;
-            account.allowBursts(client.dropsBodies());
-            silentMillis = 0;
-            holder.handle(pong);
+            if (spare != null) {
+                use(socket);
+            }
+            ponged(pong);
         });
-        socket.closeHandler(now -> end(new ClosedChannelException()));
+        socket.closeHandler(now -> {
+            if (spare == null) {
+                end(new ClosedChannelException());
+            } else { // a firewall may reset a connection that it has forgotten
+                spare.won().onFailure(this::end);
+            }
+        });
+        use(socket);
+    }
+
+    private void use(NetSocket socket) {
+        cancelSpare();
         silentMillis = 0;
+        lastTrafficMillis = monotonicMillis();
         writer.connect(socket);
     }
 
-    private void connectFailed(Throwable cause) {
-        if (state == State.CLOSED || state == State.SHUTTING_DOWN) {
-            end(cause);
-        } else if (cause instanceof SslHandshakeTimeoutException
-                || cause.getCause() instanceof SslHandshakeTimeoutException) {
-            dial(); // a blocked consumer gets as much time as without TLS, and no message has been written yet
-        } else {
-            client.logConnectFailure(member, cause);
-            end(cause);
+    private void cancelSpare() {
+        if (spare != null) {
+            spare.cancel();
+            spare = null;
         }
+    }
+
+    private void connectFailed(Throwable cause) {
+        if (isOpen()) {
+            client.logConnectFailure(member, cause);
+        }
+        end(cause);
     }
 
     /** Makes new messages use another connection, and closes this one when it has delivered its own. */
@@ -320,6 +400,7 @@ final class BusConnection {
         if (state != State.CLOSED) {
             state = State.CLOSED;
             account.close();
+            cancelSpare();
             closed.complete(); // first, so that a sender that retries at once gets a new connection
             writer.fail(cause);
         }

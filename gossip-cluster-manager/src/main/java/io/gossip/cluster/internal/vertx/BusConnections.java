@@ -138,7 +138,7 @@ public final class BusConnections {
         private final boolean usesSecret;
         private final Map<?, ?> holders;
         private final Field memberOfHolder;
-        private final long pingReplyMillis;
+        private final EventBusOptions options;
         private final @Nullable SentBodies bodies;
 
         private Client(EventBus bus, NetClient delegate, boolean usesSecret) throws ReflectiveOperationException {
@@ -146,8 +146,8 @@ public final class BusConnections {
             this.usesSecret = usesSecret;
             holders = (Map<?, ?>) EventBusPrivateFieldAccessor.find(bus, "outboundConnections")
                     .get(bus);
-            Object options = EventBusPrivateFieldAccessor.find(bus, "options").get(bus);
-            pingReplyMillis = ((EventBusOptions) options).getClusterPingReplyInterval();
+            options = (EventBusOptions)
+                    EventBusPrivateFieldAccessor.find(bus, "options").get(bus);
             Class<?> type = bus.getClass();
             memberOfHolder = Class.forName(type.getPackageName() + ".OutboundConnection", false, type.getClassLoader())
                     .getDeclaredField("remoteNodeId");
@@ -161,7 +161,7 @@ public final class BusConnections {
         private Object invoke(Method method, Object[] arguments) throws Throwable {
             if (method.getName().equals("connect")) {
                 BusConnection connection =
-                        new BusConnection(this, newContext(), backlog, pingReplyMillis, () -> dial(method, arguments));
+                        new BusConnection(this, newContext(), backlog, options, () -> dial(method, arguments));
                 open.add(connection);
                 connection.closed().onComplete(closed -> open.remove(connection));
                 return connection.open();

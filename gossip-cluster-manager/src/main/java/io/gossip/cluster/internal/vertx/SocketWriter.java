@@ -9,10 +9,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes in order to a socket that may not be connected yet, and tells whether the peer takes the bytes. The caller bounds the writes.
+ * Writes in order to a socket that may not be connected yet, or is on hold, and tells whether the peer takes the bytes. The caller bounds the writes.
  *
  * <p><b>Threads:</b> any thread may write. Everything else belongs to the event loop of the socket. No future completes under the lock,
  * because its handler may send again, and Vert.x takes its own lock first.
@@ -26,6 +27,7 @@ final class SocketWriter {
     private List<Write> waiting = new ArrayList<>();
     private @Nullable Throwable failure;
     private volatile @Nullable NetSocket socket;
+    private volatile boolean isHeld = true;
     private long writes;
     private @Nullable Position stoppedAt;
 
@@ -36,16 +38,24 @@ final class SocketWriter {
     }
 
     Future<Void> write(Buffer bytes) {
-        NetSocket connected = socket;
-        if (connected == null) {
+        if (isHeld) {
             synchronized (this) {
-                connected = socket;
-                if (connected == null) {
+                if (isHeld) {
                     return failure == null ? enqueue(bytes) : Future.failedFuture(failure);
                 }
             }
         }
-        return connected.write(bytes);
+        return Objects.requireNonNull(socket).write(bytes);
+    }
+
+    /** Keeps further writes until the next call of {@link #connect}. Any thread may call it. */
+    synchronized void hold() {
+        isHeld = true;
+    }
+
+    /** {@return whether writes are kept, as they also are before the socket is connected} */
+    boolean isHeld() {
+        return isHeld;
     }
 
     private Future<Void> enqueue(Buffer bytes) {
@@ -54,6 +64,7 @@ final class SocketWriter {
         return result.future();
     }
 
+    /** Sends the writes that were kept, and all later ones, to a socket. */
     void connect(NetSocket connected) {
         List<Runnable> links = new ArrayList<>();
         synchronized (this) {
@@ -62,11 +73,12 @@ final class SocketWriter {
                 links.add(() -> written.onComplete(write.result()));
             }
             socket = connected;
+            isHeld = false;
         }
         links.forEach(Runnable::run);
     }
 
-    /** Fails the present and future writes that have no socket. A closed socket fails its own. */
+    /** Fails the present and future writes that are kept. A closed socket fails its own. */
     void fail(Throwable cause) {
         synchronized (this) {
             failure = cause;
