@@ -2,6 +2,7 @@
 package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
+import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
@@ -58,9 +59,6 @@ public final class EventBusMemberAndConsumerRegistry {
 
     /** Spares the many connections of a joining member a check of the other end. */
     private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    /** The time in which a running member responds to a joining one. A crashed member delays a join no longer than this. */
-    private static final long GREETING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final int CROWDED_CONSUMERS = 256;
     private static final long WEIGHT_DELAY_MILLIS = 500;
@@ -226,24 +224,19 @@ public final class EventBusMemberAndConsumerRegistry {
     /** {@return the size of the bus according to the join acknowledgements} A new lite member does not make up for a missing data member. */
     public int largestReportedSize() {
         int lite = presentLite();
-        return largestReported(JoinAcknowledgement::members, presentAndRunning() - lite + unheard(false))
-                + largestReported(JoinAcknowledgement::liteMembers, lite + unheard(true));
+        return largestReported(JoinAcknowledgement::members, presentAndRunning() - lite)
+                + largestReported(JoinAcknowledgement::liteMembers, lite);
     }
 
-    /**
-     * {@return the number of serving members of one role that have just been listed, and are not live yet} They matter only while another
-     * member joins, which the acknowledgements may not count, and which would then make up for one of them.
-     */
-    private int unheard(boolean isLite) {
-        if (others().allMatch(member -> infos.containsKey(nodeId(member)))) {
-            return 0;
-        }
+    /** {@return the members that may be serving according to the join acknowledgements, and are not present} */
+    public List<NodeIdentity> missingMembers() {
         long nowNanos = nanoClock.getAsLong();
-        return (int) members.members().stream()
-                .filter(member -> !member.wasEverLive() && !member.isProbablyGone() && member.isLite() == isLite)
-                .filter(member ->
-                        infos.containsKey(nodeId(member)) && nowNanos - member.listedAtNanos() < GREETING_NANOS)
-                .count();
+        return new ServingMembers(members.others(true)
+                        .map(member -> ServingMembers.Peer.of(member, nowNanos))
+                        .toList())
+                .unheard(
+                        others().map(member -> member.announced(ACKNOWLEDGEMENT).by(member.identity()))
+                                .toList());
     }
 
     private int largestReported(ToIntFunction<JoinAcknowledgement> count, int own) {

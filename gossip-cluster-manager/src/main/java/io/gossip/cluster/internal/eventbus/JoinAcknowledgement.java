@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.eventbus;
 
+import io.gossip.cluster.internal.status.ServingMembers;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,6 +40,16 @@ public record JoinAcknowledgement(int members, int liteMembers, List<String> joi
 
     boolean includes(String nodeId) {
         return joiningHashes.contains(hash(nodeId));
+    }
+
+    /** {@return what this value says about the members that its writer sees} */
+    ServingMembers.Witness by(NodeIdentity writer) {
+        Set<String> named = Set.copyOf(joiningHashes);
+        return new ServingMembers.Witness(
+                writer,
+                member -> named.contains(hash(EventBusReservedKeys.nodeId(member))),
+                members + liteMembers - joiningHashes.size(),
+                liteMembers > 0);
     }
 
     public String write() {

@@ -248,6 +248,7 @@ public final class ClusterManagerRuntime {
 
     private void onTick() {
         mapOperations.resume();
+        joinBarrier.tick();
         outage.tick();
         acknowledgeJoins();
     }

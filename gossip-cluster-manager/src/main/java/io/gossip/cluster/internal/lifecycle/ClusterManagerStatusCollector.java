@@ -68,8 +68,7 @@ record ClusterManagerStatusCollector(
         }
         checks.forEach(check -> check.get().ifPresent(problems::add));
 
-        Set<NodeIdentity> lagging = new HashSet<>(maps.replica().status().laggingPeers());
-        lagging.removeIf(maps::isBackfilled);
+        Set<NodeIdentity> lagging = maps.laggingMembers();
         lagging.addAll(fallbackWrites.unconfirmed());
         if (!lagging.isEmpty()) {
             problems.add(new Problem(

@@ -192,15 +192,13 @@ final class HoldBarrier {
         return haveCrashed ? Hold.Others.CRASHED : Hold.Others.NONE;
     }
 
-    /** Records whose entries have arrived. Leaves the sync request open, until the step decides on it. */
+    /** Records whose entries have arrived. */
     private void updateCopied(List<GossipedReplicationPeerInfo> serving) {
         copied.removeIf(identity -> {
             GossipedReplicationPeerInfo peer = maps.member(identity);
             return peer == null || !peer.isLive();
         });
         copied.addAll(maps.replica().status().synchronizedPeers());
-        // Only with an open sync request does the fallback prove that the entries are complete.
-        maps.replica().setAwaitsEntries(true);
         serving.stream().filter(this::hasPublished).forEach(peer -> copied.add(peer.identity()));
     }
 

@@ -78,6 +78,7 @@ final class JoinSync {
      * @param hasDataPeer whether another one of those holds data
      * @param incompatible the live cluster managers that do not announce support for this lite member
      * @param seenByOthers the most cluster managers that another one has reported
+     * @param unheard the members that may be serving, and are not present
      * @param unacknowledged the present members that have not acknowledged the join
      * @param requireSignature whether all of those sign their state, and this member does not
      * @param haveProgressed whether keys of those have arrived since the last step
@@ -88,10 +89,16 @@ final class JoinSync {
             boolean hasDataPeer,
             List<NodeIdentity> incompatible,
             int seenByOthers,
+            List<NodeIdentity> unheard,
             boolean isAnyReady,
             List<NodeIdentity> unacknowledged,
             boolean requireSignature,
-            boolean haveProgressed) {}
+            boolean haveProgressed) {
+        /** The number covers members that are not even listed yet. */
+        private int expected() {
+            return Math.max(seenByOthers, unheard.isEmpty() ? present : present + 1);
+        }
+    }
 
     /** A live member with which this one has not synchronized over TCP, and what it has published through the fallback. */
     record Source(String nodeId, String peerPort, boolean hasPublished, boolean hasOmittedEntries) {}
@@ -284,18 +291,18 @@ final class JoinSync {
     }
 
     private boolean mayHearFromMore(Members members, long now) {
-        return members.seenByOthers > members.present && now - lastArrivalMillis <= DISCOVERY_TIMEOUT_MILLIS;
+        return members.expected() > members.present && now - lastArrivalMillis <= DISCOVERY_TIMEOUT_MILLIS;
     }
 
     private Answer awaitMembers(Members members, long now) {
-        if (members.seenByOthers <= members.present) {
+        if (members.expected() == members.present) {
             return proceed(State.JOINED);
         }
         if (mayHearFromMore(members, now)) {
             return await(State.AWAITING_MEMBERS, "members that only others have seen");
         }
-        expectedMembers = members.seenByOthers;
-        onTimeout.accept("Joined after hearing from only " + members.present + " of " + members.seenByOthers
+        expectedMembers = members.expected();
+        onTimeout.accept("Joined after hearing from only " + members.present + " of " + expectedMembers
                 + " members. No action is needed if a member has just failed;"
                 + " otherwise check the UDP port between all members");
         return proceed(State.JOINED_INCOMPLETE);
@@ -343,9 +350,14 @@ final class JoinSync {
                     "This member sees " + present + " members, but another one saw " + expectedMembers
                             + ". One may have just failed; otherwise check the UDP port between all members"));
         }
-        if (state == State.JOINED_ALONE || state == State.JOINED_INCOMPLETE) {
+        return Optional.empty();
+    }
+
+    /** Ends a {@link #problem} for good once its cause has gone, so that members which leave later do not bring it back. */
+    void review(int present, boolean isCutOffFromData, long now) {
+        if ((state == State.JOINED_ALONE || state == State.JOINED_INCOMPLETE)
+                && problem(present, isCutOffFromData, now).isEmpty()) {
             state = State.JOINED;
         }
-        return Optional.empty();
     }
 }

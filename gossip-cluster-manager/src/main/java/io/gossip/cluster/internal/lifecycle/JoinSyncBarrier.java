@@ -118,6 +118,7 @@ final class JoinSyncBarrier {
                 members.roles().hasDataPeer(),
                 members.roles().incompatible(),
                 members.largestReportedSize(),
+                missing.isEmpty() ? members.missingMembers() : List.of(), // until then, some witnesses are outdated
                 members.hasReadyDataPeer(),
                 missing,
                 missing.stream().allMatch(member -> signs(access, member))
@@ -163,11 +164,20 @@ final class JoinSyncBarrier {
         return maps.isOverCapacity() || maps.replica().isTooSmall() ? JoinSync.Overflow.MAPS : JoinSync.Overflow.NONE;
     }
 
-    /** {@return the degraded state in which the member joined, while it lasts} */
-    Optional<Problem> problem() {
+    /** Ends the degraded state in which the member joined, if its cause has gone. */
+    void tick() {
         if (!ignoredBy.isEmpty()) {
             ignoredBy.retainAll(members.onBus(ignoredBy));
             maps.replica().status().synchronizedPeers().forEach(ignoredBy::remove);
+        }
+        if (sync != null && sync.state() != JoinSync.State.JOINED) {
+            sync.review(members.present().size(), isCutOffFromData(), now());
+        }
+    }
+
+    /** {@return the degraded state in which the member joined, while it lasts} */
+    Optional<Problem> problem() {
+        if (!ignoredBy.isEmpty()) {
             return Optional.of(new Problem(
                     Kind.CONTROL_KEYS_REJECTED,
                     "Members that sign their state ignore this member, so they cannot reach its consumers and it lacks their"
@@ -176,7 +186,11 @@ final class JoinSyncBarrier {
         if (sync == null || sync.state() == JoinSync.State.JOINED) {
             return Optional.empty();
         }
+        return sync.problem(members.present().size(), isCutOffFromData(), now());
+    }
+
+    private boolean isCutOffFromData() {
         Roles roles = members.roles();
-        return sync.problem(members.present().size(), !roles.isLite() && roles.isCutOffFromData(), now());
+        return !roles.isLite() && roles.isCutOffFromData();
     }
 }

@@ -23,8 +23,6 @@ public final class MapHealthCheck {
     /** The time in which the confirmation of a crash follows the verdict that a member is dead. */
     private static final long CRASH_NOTICE_MILLIS = 1_000;
 
-    private static final long UNREACHABLE_REPORT_MILLIS = 60_000;
-
     /** Catching up after a pause usually takes a few round trips, which must not make readiness flap. */
     private static final long RESYNC_NOTICE_MILLIS = 2_000;
 
@@ -86,42 +84,17 @@ public final class MapHealthCheck {
         return problems;
     }
 
-    /**
-     * A lost machine looks like a partition until the dead node grace period ends. So that it does not degrade the cluster
-     * for that long, only a side without the majority keeps reporting. A partition silences its members together, so
-     * machines that were lost earlier do not count against the majority.
-     */
     private static Optional<Problem> unreachableMembers(MapReplicationRuntime maps) {
-        long now = maps.nowMillis();
-        List<GossipedReplicationPeerInfo> silent = maps.absentMembers().stream()
-                .map(maps::member)
-                .filter(member -> member != null && member.wasLive() && !member.isLive() && member.intendsToStay())
-                .filter(member -> now - member.changedAtMillis() >= CRASH_NOTICE_MILLIS)
-                .toList();
+        List<NodeIdentity> silent =
+                maps.absentMembers().isEmpty() ? List.of() : maps.serving().silent(CRASH_NOTICE_MILLIS);
         if (silent.isEmpty()) {
-            return Optional.empty();
-        }
-        long live = 1
-                + maps.others().stream()
-                        .filter(GossipedReplicationPeerInfo::isPresent)
-                        .count();
-        long latest = silent.stream()
-                .mapToLong(GossipedReplicationPeerInfo::changedAtMillis)
-                .max()
-                .orElseThrow();
-        long lostTogether = silent.stream()
-                .filter(member -> latest - member.changedAtMillis() <= UNREACHABLE_REPORT_MILLIS)
-                .count();
-        if (live > lostTogether && now - latest > UNREACHABLE_REPORT_MILLIS) {
             return Optional.empty();
         }
         return Optional.of(
                 new Problem(
                         Kind.UNREACHABLE_MEMBERS,
                         "This member has lost contact with "
-                                + MemberNamesAbbreviator.of(silent.stream()
-                                        .map(GossipedReplicationPeerInfo::identity)
-                                        .toList())
+                                + MemberNamesAbbreviator.of(silent)
                                 + ", which may still be running, so its maps may be stale. Check the network and those machines"));
     }
 

@@ -11,6 +11,8 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
+import io.gossip.cluster.internal.status.ServingMembers;
+import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
@@ -32,9 +34,13 @@ import java.lang.System.Logger.Level;
 import java.security.KeyPair;
 import java.util.AbstractCollection;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -55,6 +61,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** The pause between two steps of the fallback, in which gossip sends what the step wrote. */
     private static final long STEP_PAUSE_MILLIS = 10;
 
+    /** In a large cluster, one response brings the heartbeats of the others. */
+    private static final int MAX_CALLS_PER_TICK = 16;
+
     private final GossipNode node;
     private final Context context;
     private final Environment environment;
@@ -72,6 +81,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private final FallbackAnnouncer announcer;
     private final Backfills backfills;
     private final PeerPortReplicationConnector connections;
+
+    /** When each listed member first showed that it replicates the maps. */
+    private final Map<NodeIdentity, Long> noticedAtMillis = new HashMap<>();
 
     private TimerHandle ticker = TimerHandle.NONE;
     private long fallbackBudgetBytes;
@@ -115,7 +127,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         announcer = new FallbackAnnouncer(node, controlKeys, replica, fallback, store.limitBytes());
         backfills = new Backfills(node, fallback);
         connections = new PeerPortReplicationConnector(
-                context, replica, this::member, keys, this::nowMillis, statusRecorder.log());
+                context, replica, this::member, this::notice, keys, this::nowMillis, statusRecorder.log());
     }
 
     /** Accepts connections and announces them. This must precede the key with which the member joins the bus. */
@@ -148,6 +160,11 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         wake();
         boolean havePeersChanged = false;
         for (MemberEvent event : events) {
+            if (event instanceof MemberEvent.Removed) {
+                noticedAtMillis.remove(event.member().identity());
+            } else if (isPeer(event.member()) && peer(event.member()).replicates()) {
+                notice(event.member().identity());
+            }
             if (isPeer(event.member())) {
                 forward(event, peer(event.member()));
                 havePeersChanged |= GossipedReplicationPeerInfo.isChangedBy(event);
@@ -157,6 +174,33 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             updatePeers();
         }
         scheduleStep();
+    }
+
+    private void notice(NodeIdentity member) {
+        wake();
+        noticedAtMillis.computeIfAbsent(member, first -> nowMillis());
+    }
+
+    /** {@return the other data members that may be serving} */
+    ServingMembers serving() {
+        long nowNanos = environment.nanoTime();
+        long nowMillis = nowMillis();
+        return new ServingMembers(peers().map(member -> {
+                    ServingMembers.Peer peer = ServingMembers.Peer.of(member, nowNanos);
+                    Long since = noticedAtMillis.get(member.identity());
+                    return since == null || Patience.isStopping(member) ? peer : peer.joiningFor(nowMillis - since);
+                })
+                .toList());
+    }
+
+    /** {@return the members that may be serving without the completed writes of this one, or its older entries} */
+    public Set<NodeIdentity> laggingMembers() {
+        Set<NodeIdentity> lagging = new HashSet<>(serving().live());
+        lagging.retainAll(noticedAtMillis.keySet()); // release 0.2 confirms each write through the fallback
+        replica.status().trackedPeers().forEach(lagging::remove);
+        lagging.addAll(replica.status().laggingPeers());
+        lagging.removeIf(backfills::isConfirmedBy);
+        return lagging;
     }
 
     private void forward(MemberEvent event, GossipedReplicationPeerInfo member) {
@@ -347,11 +391,6 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return fallbackVersion;
     }
 
-    /** {@return whether a member reads through the fallback, and no longer waits for this member's older entries} */
-    public boolean isBackfilled(NodeIdentity member) {
-        return backfills.isConfirmedBy(member);
-    }
-
     /** Ends the join. */
     public void markReady() {
         if (!replica.hasFullCopy() && others.stream().anyMatch(MapReplicationRuntime::isOldRelease)) {
@@ -501,6 +540,16 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     public boolean acceptsFloors(NodeIdentity peer) {
         GossipedReplicationPeerInfo member = member(peer);
         return member != null && member.acceptsFloors();
+    }
+
+    @Override
+    public boolean callSilentPeers() {
+        List<NodeIdentity> silent = serving().silent(0);
+        silent.stream()
+                .limit(MAX_CALLS_PER_TICK)
+                .forEach(peer ->
+                        context.runOnContext(later -> NodeInternals.of(node).contactSeed(peer.gossipAddress())));
+        return !silent.isEmpty();
     }
 
     @Override

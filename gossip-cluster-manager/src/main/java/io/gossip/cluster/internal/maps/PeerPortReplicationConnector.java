@@ -17,6 +17,7 @@ import io.vertx.core.Context;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.security.KeyPair;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -35,23 +36,31 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
     private final Context context;
     private final MapReplicator replicator;
     private final Function<NodeIdentity, @Nullable GossipedReplicationPeerInfo> members;
+    private final Consumer<NodeIdentity> onUnannounced;
     private final @Nullable KeyPair keys;
     private final LongSupplier nowMillis;
     private final RateLimitedLog log;
     private @Nullable PeerStreamEndpoint streams;
     private ByteBuffer batchBuffer = ByteBuffer.allocate(0);
 
-    /** {@code keys} is null unless this member signs or verifies state. */
+    /**
+     * Creates a connector.
+     *
+     * @param onUnannounced receives a listed member that connects before its keys have arrived
+     * @param keys null unless this member signs or verifies state
+     */
     PeerPortReplicationConnector(
             Context context,
             MapReplicator replicator,
             Function<NodeIdentity, @Nullable GossipedReplicationPeerInfo> members,
+            Consumer<NodeIdentity> onUnannounced,
             @Nullable KeyPair keys,
             LongSupplier nowMillis,
             RateLimitedLog log) {
         this.context = context;
         this.replicator = replicator;
         this.members = members;
+        this.onUnannounced = onUnannounced;
         this.keys = keys;
         this.nowMillis = nowMillis;
         this.log = log;
@@ -89,6 +98,10 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
         stream.close(); // this member connects by itself as soon as gossip lists the other one
         if (isOutgoing) {
             connectFailed(peer);
+        } else if (member != null && member.replicates() && !member.isLive()) {
+            replicator.deadPeerConnected();
+        } else if (member != null && keys == null) { // with signatures, it may be a member that is ignored
+            onUnannounced.accept(peer);
         }
     }
 

@@ -44,6 +44,7 @@ class JoinSyncTest {
                         present > 1 && !facts.contains("lite"),
                         facts.contains("released") ? List.of(PEER) : List.of(),
                         facts.contains("hidden") ? present + 1 : present,
+                        facts.contains("unheard") ? List.of(PEER) : List.of(),
                         facts.contains("ready"),
                         facts.contains("unacked") ? List.of(PEER) : List.of(),
                         facts.contains("signed"),
@@ -85,6 +86,7 @@ class JoinSyncTest {
             ready maps-full                      |                        | 0      | FAILED            | 0
             ready state-full                     |                        | 0      | FAILED            | 0
             ready hidden                         | AWAITING_MEMBERS       | 3100   | JOINED_INCOMPLETE | 1
+            ready unheard                        | AWAITING_MEMBERS       | 3100   | JOINED_INCOMPLETE | 1
             joining lite                         | DISCOVERING            | 3100   | JOINED_ALONE      | 0
             joining lite hidden                  | AWAITING_MEMBERS       | 3100   | JOINED_ALONE      | 0
             joining lite unacked                 | AWAITING_REGISTRATIONS | 30100  | FAILED            | 0
@@ -108,8 +110,11 @@ class JoinSyncTest {
         step("silent", 3_100);
 
         assertThat(sync.problem(1, false, 4_000).map(Problem::kind)).contains(Kind.ALONE);
+        sync.review(2, true, 4_500);
         assertThat(sync.problem(2, true, 4_500).map(Problem::kind)).contains(Kind.ALONE);
         assertThat(sync.problem(2, false, 5_000)).isEmpty();
+        assertThat(sync.problem(1, false, 5_000)).as("a query changes nothing").isPresent();
+        sync.review(2, false, 5_000);
         assertThat(sync.problem(2, true, 5_500)).isEmpty();
         assertThat(sync.problem(1, false, 6_000)).isEmpty();
     }

@@ -260,8 +260,7 @@ public final class MapToGossipFallbackCoordinator {
      * if it cannot respond to a sync request, and suffices while no such member is ready to write.
      */
     public boolean isServedBy(GossipedReplicationPeerInfo member) {
-        boolean needsResponse =
-                replicator.syncRequest() != 0 && member.supportsSyncRequests() && !readyReaders.isEmpty();
+        boolean needsResponse = member.supportsSyncRequests() && !readyReaders.isEmpty();
         return readers.contains(member.identity())
                 && member.hasPublishedFor(self.identity(), present)
                 && (!needsResponse || replicator.isSyncedByGossip(member.identity()));

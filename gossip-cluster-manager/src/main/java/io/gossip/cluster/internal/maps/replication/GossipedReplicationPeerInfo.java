@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps.replication;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Endpoint;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Published;
 import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Unreachable;
+import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.common.internal.status.VoterReadiness;
@@ -24,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 public record GossipedReplicationPeerInfo(Member member, long originNanos) {
     private static final int NO_ENDPOINT = -1;
 
-    private static final Member.Key<Boolean> READY = new Member.Key<>(
-            EventBusReservedKeys.NODE,
-            value -> value != null && EventBusReservedKeys.readNode(value).isPresent());
     private static final Member.Key<Optional<Endpoint>> ENDPOINT =
             new Member.Key<>(ReplicationGossipKeys.ENDPOINT_KEY, value -> Optional.ofNullable(Endpoint.parse(value)));
     private static final Member.Key<Unreachable> UNREACHABLE =
@@ -36,7 +34,7 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
 
     /** {@return whether an event may have changed which members replicate the maps, or how} */
     public static boolean isChangedBy(MemberEvent event) {
-        return event.concerns(READY.name(), ENDPOINT.name(), UNREACHABLE.name(), PUBLISHED.name());
+        return event.concerns(EventBusReservedKeys.NODE, ENDPOINT.name(), UNREACHABLE.name(), PUBLISHED.name());
     }
 
     public NodeIdentity identity() {
@@ -67,9 +65,9 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
         return isLive() && member.announces(EventBusReservedKeys.NODE);
     }
 
-    /** {@return whether the member has completed its join} Only then does Vert.x announce its event bus address. */
+    /** {@return whether the member has completed its join} */
     public boolean isReady() {
-        return member.announced(READY);
+        return ServingMembers.isReady(member);
     }
 
     /** {@return whether the member has a cluster manager that is neither closing nor gone, even if it is not live} */

@@ -45,8 +45,11 @@ public final class MapReplicator {
     /** Gossip does not tell a backlog from new writes, so its entries count as progress only for this time after a pause. */
     private static final long GOSSIP_PROGRESS_MILLIS = 30_000;
 
-    /** The time after a pause in which a peer can report that it has become ready meanwhile. */
-    private static final long READY_NOTICE_MILLIS = 1_000;
+    /** The time after a pause in which a peer can report that it has become ready, or that it is back. */
+    private static final long NOTICE_MILLIS = 1_000;
+
+    /** The time after a pause in which gossip must revive a peer that has shown itself. It leaves time to catch up with that peer. */
+    private static final long REVIVAL_MILLIS = 3_000;
 
     private static final long HEARTBEAT_MILLIS = 1_000;
 
@@ -89,6 +92,7 @@ public final class MapReplicator {
     private long resyncStartMillis;
     private long resumedAtMillis;
     private long resyncProgressMillis;
+    private long refusedAtMillis = -1;
     private final SuspendDetector suspends;
     private final RunningClock clock;
     private long lastTickMillis;
@@ -261,6 +265,11 @@ public final class MapReplicator {
         if (peer != null) {
             peer.presumeUnreachable(runningMillis());
         }
+    }
+
+    /** Records that a member which gossip takes for dead has tried to connect. After a pause, the failure detector needs a round to follow. */
+    public void deadPeerConnected() {
+        refusedAtMillis = runningMillis();
     }
 
     /** Ends the connection to a member that is no longer trusted or has left. */
@@ -547,7 +556,12 @@ public final class MapReplicator {
     }
 
     private void checkResync(long now) {
-        List<NodeIdentity> remaining = status.peersToCatchUpWith(now - resumedAtMillis < READY_NOTICE_MILLIS);
+        boolean awaitsNotice = now - resumedAtMillis < NOTICE_MILLIS;
+        boolean awaitsRevival = refusedAtMillis >= resumedAtMillis && now - resumedAtMillis < REVIVAL_MILLIS;
+        if ((awaitsNotice || awaitsRevival) && environment.callSilentPeers()) {
+            return;
+        }
+        List<NodeIdentity> remaining = status.peersToCatchUpWith(awaitsNotice);
         resyncProgressMillis = Math.max(resyncProgressMillis, status.lastCatchUpMillis());
         if (remaining.isEmpty() && needsSecondSyncRequest()) {
             repeatSyncRequestAfter(remaining);

@@ -19,7 +19,7 @@ public final class PeerSyncStatusView {
     /** The time without a connection after which a live peer counts as unreachable. */
     public static final long UNREACHABLE_MILLIS = 5_000;
 
-    /** The time after which a peer that neither connects nor sends what it offered counts as lagging. */
+    /** The time after which a peer that does not send what it offered counts as lagging. */
     private static final long SILENT_PEER_MILLIS = 2_000;
 
     private final Collection<PeerAckAndBackoffState> peers;
@@ -38,9 +38,10 @@ public final class PeerSyncStatusView {
         return select(peer -> peer.isLive() && !linkIs(peer, ReplicationProtocolHandler::isComplete));
     }
 
-    /** {@return the live peers whose writes this member may lack after a pause} What they lack does not matter. */
+    /** {@return the running peers whose writes this member may lack after a pause} What they lack does not matter. */
     List<NodeIdentity> peersToCatchUpWith(boolean includesJoining) {
-        return select(peer -> peer.isLive()
+        long now = runningMillis.getAsLong();
+        return select(peer -> !peer.isDead(now)
                 && (peer.isReady() || includesJoining)
                 && !peer.isSyncedByGossip()
                 && !linkIs(peer, ReplicationProtocolHandler::isCaughtUp));
@@ -78,14 +79,19 @@ public final class PeerSyncStatusView {
         return select(peer -> peer.isUnreachable(now));
     }
 
-    /** {@return the peers that may lack completed writes of this member, except those that are known to be joining} */
+    /** {@return the peers whose state is known from a connection, now or earlier} {@link #laggingPeers} is complete only for them. */
+    public List<NodeIdentity> trackedPeers() {
+        return select(peer -> peer.wasAwaited() || linkIs(peer, ReplicationProtocolHandler::hasReceivedHello));
+    }
+
+    /** {@return the peers that may lack completed writes of this member, except those that seem to be joining} */
     public List<NodeIdentity> laggingPeers() {
         long now = runningMillis.getAsLong();
         return select(peer -> {
             // A peer whose connection has gone silent may have completed its join without this member.
             boolean isSilent = linkIs(peer, ReplicationProtocolHandler::hasReceivedHello) && peer.isSilent(now);
             if (!peer.wasAwaited()) {
-                return peer.isReady() || isSilent || peer.disconnectedForMillis(now) >= SILENT_PEER_MILLIS;
+                return peer.isReady() || isSilent;
             }
             boolean isJoining = !isSilent && linkIs(peer, link -> link.hasReceivedHello() && !link.isPeerReady());
             return !peer.isAwaited() || (!isJoining && peer.confirmedSequence() < pending.completedSequence());

@@ -622,6 +622,11 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Override
+    public boolean callSilentPeers() {
+        return false;
+    }
+
+    @Override
     public void peerTimedOut(NodeIdentity peer) {}
 
     @Override

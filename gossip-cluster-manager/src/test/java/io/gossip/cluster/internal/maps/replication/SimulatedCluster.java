@@ -272,6 +272,11 @@ final class SimulatedCluster {
         }
 
         @Override
+        public boolean callSilentPeers() {
+            return false;
+        }
+
+        @Override
         public void peerTimedOut(NodeIdentity peer) {
             timedOutPeers.add(peer);
         }

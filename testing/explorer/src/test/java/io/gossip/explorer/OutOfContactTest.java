@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import io.gossip.explorer.scenario.Trait;
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Joins, reads after a pause and the lagging report, beside a member that serves although gossip does not show it. */
+@Tag("slow")
+class OutOfContactTest {
+    private static List<Member> cluster(Simulation simulation, int size, GossipNodeOptions options) {
+        List<Host> hosts = IntStream.range(0, size)
+                .mapToObj(i -> simulation.addHost("m" + i))
+                .toList();
+        options.addSeedNode(hosts.get(0).gossipAddress());
+        List<Member> members = hosts.stream().map(host -> host.start(options)).toList();
+        simulation.sleep(ofSeconds(15));
+        simulation.await(call(members.get(0), map -> map.put("session", "old")));
+        return members;
+    }
+
+    private static <T extends @Nullable Object> Future<T> call(
+            Member member, Function<AsyncMap<String, String>, Future<T>> operation) {
+        return member.call(
+                vertx -> vertx.sharedData().<String, String>getAsyncMap("map").compose(operation));
+    }
+
+    private static boolean sees(Member observer, Member other) {
+        return observer.manager().getNodes().contains(other.manager().getNodeId());
+    }
+
+    private static void assertReportsAsLagging(Member writer, Member other) {
+        assertThat(NodeInternals.of(requireNonNull(writer.node()))
+                        .extension(ClusterManagerStatusSupplier.class)
+                        .orElseThrow()
+                        .summary()
+                        .laggingMembers())
+                .containsExactly(requireNonNull(other.node()).self().nodeId());
+    }
+
+    /** A block of gossip alone leaves the connection of the maps open. */
+    @ParameterizedTest
+    @CsvSource({"false, 20", "false, 90", "true, 20"})
+    void aResumedMemberCatchesUpWithOneThatItTookForDead(boolean isOnlyGossip, int seconds) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, new GossipNodeOptions());
+            Member reader = members.get(1);
+            Fault fault = isOnlyGossip
+                    ? reader.host().block(Port.GOSSIP)
+                    : simulation.network().partition(List.of(reader.host()));
+            simulation.sleep(ofSeconds(seconds));
+            assertThat(sees(reader, members.get(0))).isFalse();
+
+            Fault pause = reader.pause();
+            fault.end();
+            simulation.network().delay(reader.host(), ofMillis(40));
+            simulation.sleep(ofSeconds(3));
+            simulation.await(call(members.get(0), map -> map.put("session", "new")));
+            Future<String> read = call(reader, map -> map.get("session"));
+            pause.end();
+
+            assertThat(simulation.await(read))
+                    .as(simulation.timeline()::toString)
+                    .isEqualTo("new");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 1300", "90, 300"})
+    void aLostMachineDelaysAResumedMemberByASecondAndTheMajorityOnlyForAMinute(int seconds, int limitMillis) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 3, new GossipNodeOptions());
+            members.get(2).host().powerOff();
+            simulation.sleep(ofSeconds(seconds));
+            Fault pause = members.get(1).pause();
+            simulation.sleep(ofSeconds(2));
+
+            Future<String> read = call(members.get(1), map -> map.get("session"));
+            pause.end();
+
+            assertThat(simulation.runUntil(read::succeeded, ofMillis(limitMillis)))
+                    .isTrue();
+        });
+    }
+
+    @Test
+    void resumedMembersSoonStopRoutingToAWorkerThatWasLostMeanwhile() {
+        Scenario scenario = Scenario.of(1, 2, Seeds.NAME)
+                .with(Trait.FULL_WORKLOAD)
+                .withoutConsistentData()
+                .startAll()
+                .start(Scenario.FIRST_WORKER)
+                .awaitReady(Scenario.FIRST_WORKER)
+                .sleep(3_000)
+                .stallNode(1, 40_000)
+                .stallNode(2, 40_000)
+                .sleep(1_000)
+                .powerOff(Scenario.FIRST_WORKER);
+
+        Expect.passes(scenario, Checker.AVAILABILITY);
+    }
+
+    @Test
+    void aMemberThatCompletedItsJoinBehindAPartitionIsLaggingAsSoonAsItIsBack() {
+        Simulation.run(1, simulation -> {
+            GossipNodeOptions options = new GossipNodeOptions();
+            Member writer = cluster(simulation, 1, options).get(0);
+            Host host = simulation.addHost("joiner");
+            writer.host().block(Port.PEER);
+            host.block(Port.PEER);
+            Member joiner = host.start(options);
+            simulation.sleep(ofSeconds(1));
+            Host neighbour = simulation.addHost("neighbour"); // a member that hears nobody stops its heartbeat
+            Fault partition = simulation.network().partition(List.of(host, neighbour));
+            neighbour.startNode(new GossipNodeOptions().addSeedNode(host.gossipAddress()));
+            simulation.await(joiner.ready());
+            simulation.await(() -> !sees(writer, joiner));
+
+            // Its heartbeats arrive, but no request for its keys does.
+            simulation.network().cut(writer.host(), host);
+            simulation.network().cut(writer.host(), neighbour);
+            partition.end();
+            simulation.await(() -> sees(writer, joiner));
+            simulation.sleep(ofMillis(200));
+
+            assertReportsAsLagging(writer, joiner);
+        });
+    }
+
+    @Test
+    void aServingMemberWhoseKeysDoNotArriveIsLagging() {
+        Simulation.run(1, simulation -> {
+            GossipNodeOptions options = new GossipNodeOptions().setPhiThreshold(1_000);
+            List<Member> members = cluster(simulation, 2, options);
+            Member writer = members.get(1);
+            Host host = simulation.addHost("joiner");
+            Fault deaf = host.block(Port.GOSSIP);
+            Member joiner = host.start(
+                    new GossipNodeOptions(options).addSeedNode(writer.host().gossipAddress()));
+            simulation.await(joiner.ready());
+
+            writer.host().block(Port.GOSSIP);
+            deaf.end();
+            simulation.await(() -> sees(joiner, writer));
+            simulation.sleep(ofSeconds(3));
+
+            assertThat(sees(writer, joiner)).isFalse();
+            assertReportsAsLagging(writer, joiner);
+        });
+    }
+
+    @Test
+    void membersThatJoinTogetherWaitForAServingOneThatIsSilentForTwoSeconds() {
+        Simulation.run(1, simulation -> {
+            GossipNodeOptions options = new GossipNodeOptions().setLifeLine(false);
+            List<Member> serving = cluster(simulation, 2, options);
+            serving.get(1).pause().endAfter(ofMillis(2_800));
+            simulation.sleep(ofMillis(100));
+            Member joiner = simulation.addHost("first").start(options);
+            simulation.sleep(ofMillis(50));
+
+            serving.get(0).host().block(Port.GOSSIP).endAfter(ofMillis(2_650)); // it never counts the second joiner
+            simulation
+                    .addHost("second")
+                    .start(new GossipNodeOptions(options)
+                            .addSeedNode(joiner.host().gossipAddress()));
+            simulation.await(joiner.ready());
+
+            assertThat(sees(joiner, serving.get(1))).isTrue();
+        });
+    }
+}
