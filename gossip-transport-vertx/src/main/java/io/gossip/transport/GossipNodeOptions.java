@@ -1122,6 +1122,23 @@ public class GossipNodeOptions {
         return setMillis(BOOTSTRAP_WAIT, value);
     }
 
+    /** {@return whether the Raft group exists already, so that this member never takes part in a bootstrap} */
+    public boolean isExistingGroup() {
+        return values.get(EXISTING_GROUP);
+    }
+
+    /**
+     * Sets whether the Raft group exists already. This member then neither proposes nor accepts a bootstrap, whatever the
+     * timeouts, and its operations fail until it finds the group or an operator restores or restarts it. Set it on all data
+     * members after the first start. A change needs a restart.
+     *
+     * @param value false by default
+     * @return these options
+     */
+    public GossipNodeOptions setExistingGroup(boolean value) {
+        return set(EXISTING_GROUP, value);
+    }
+
     /** {@return whether a cluster manager hands over its data when the JVM exits} */
     public boolean isExitHandover() {
         return values.get(EXIT_HANDOVER);

@@ -588,6 +588,14 @@ public final class NodeOptionTable {
                     "Their usual timeout of 5 s begins afterwards. Keep it above `bootstrap-timeout`. A lock request has "
                             + "only its caller's timeout.")
             .fixed();
+
+    static final Option<Boolean> EXISTING_GROUP = OPTIONS.define(CONSISTENT_DATA, "existingGroup", Form.truth())
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(false)
+            .description("Whether the Raft group exists already, so that this member never takes part in a bootstrap.")
+            .guidance("Set it on all data members after the first start. Members that have lost their data, or whose volumes are not mounted, then wait instead of counting from 0. A restore and `gossip group restart` still work.")
+            .fixed();
+
     static final Option<QuorumRecovery> QUORUM_RECOVERY = OPTIONS.define(
                     CONSISTENT_DATA, "quorumRecovery", Form.word(QuorumRecovery.values(), QuorumRecovery::word))
             .scopes(VERTICLE, CLUSTER_MANAGER)

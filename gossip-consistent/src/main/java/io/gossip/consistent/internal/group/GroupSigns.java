@@ -7,13 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a member without a group has found out about the existence of one.
  *
+ * @param isDeclared whether {@code existing-group} says that there is one
  * @param isAnnounced whether a member that may still be running has announced a group
  * @param hasFixedPort whether others can know this member's address before they hear from it
  * @param lowerPorts the number of live members on lower ports of local discovery
  * @param seeds the seed nodes, or null until they have been checked
  */
 public record GroupSigns(
-        boolean isAnnounced,
+        boolean isDeclared, boolean isAnnounced,
         boolean hasFixedPort,
         int lowerPorts,
         @Nullable Seeds seeds) {

@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * distinguish a first start from a network partition. So the answer is:
  *
  * <ul>
- *   <li>{@link Answer.Fail} if this member's disk may hide a group. No timeout changes that.
+ *   <li>{@link Answer.Fail} if this member's disk may hide a group, or {@code existing-group} says that there is one. No timeout changes that.
  *   <li>{@link Answer.Wait} while there are signs of a group that it cannot reach. A seed list may also name hosts that no longer
  *       exist, so the wait ends at {@code bootstrap-timeout}, but not while {@code start-hold} holds the member.
  *   <li>{@link Answer.Proceed} otherwise. The member then accepts proposals, and {@link #mayPropose} tells when it makes its own.
  * </ul>
+ *
+ * <p>A member that has seen a live member announce a group has joined it, and never asks the gate, even if that group has stalled.
  *
  * <p>With {@code expectedMembers=1}, the member that bootstraps has no seed nodes to ask. It waits to be contacted instead.
  */
@@ -81,6 +83,9 @@ final class BootstrapGate {
         if (facts.diskFault != null) {
             return new Answer.Fail(RaftFailureMessages.cannotBootstrap(facts.diskFault));
         }
+        if (facts.signs.isDeclared()) {
+            return new Answer.Fail(refusal("existing-group is set") + ". For the first start of a cluster, remove existing-group");
+        }
         boolean isPatient = nowMillis < settings.bootstrapTimeoutMillis() || facts.isStartHeld;
         String doubt = isPatient ? doubt(facts.signs, nowMillis) : null;
         return doubt == null ? Answer.PROCEED : new Answer.Wait(RaftFailureMessages.bootstrapDelayed(doubt));
@@ -122,6 +127,13 @@ final class BootstrapGate {
             return "the seed nodes have just started, and running members may not have found them yet";
         }
         return seeds.silent().isEmpty() ? null : "the seed nodes " + seeds.silent() + " do not respond";
+    }
+
+    private static String refusal(String cause) {
+        return "this member has found no Raft group, and bootstraps none because " + cause + ". Check the seed nodes and"
+                + " the network, and that the voters run with their volumes mounted at consistent-data-dir. If the data is"
+                + " lost for good, run 'gossip group restart --url URL --node ID' with --from and a backup, or with"
+                + " --allow-empty";
     }
 
     private boolean isSolo() {

@@ -47,6 +47,7 @@ final class SeedCheck {
 
     private Set<GossipAddress> ruledOut = Set.of();
     private final boolean hasFixedPort;
+    private final boolean isDeclared;
     private boolean isProbing;
     private long steps;
 
@@ -59,12 +60,13 @@ final class SeedCheck {
         this.lowerPorts = NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow().localRange().stream()
                 .filter(address -> address.port() < node.listenAddress().port())
                 .toList();
+        this.isDeclared = node.options().isExistingGroup();
         this.hasFixedPort = !node.options().getListenAddress().endsWith(":0");
         node.termination().onComplete(ended -> probe.finishPortTests()); // the timer may end with the event loop
     }
 
     GroupSigns signs(boolean isAnnounced) {
-        return new GroupSigns(isAnnounced, hasFixedPort, liveLowerPorts(), seeds == null ? null : describeSeeds());
+        return new GroupSigns(isDeclared, isAnnounced, hasFixedPort, liveLowerPorts(), seeds == null ? null : describeSeeds());
     }
 
     private int liveLowerPorts() {

@@ -41,6 +41,7 @@ class BootstrapGateTest {
                 words.stream().filter(word -> word.startsWith("live")).toList(),
                 words.contains("neighbor"));
         GroupSigns signs = new GroupSigns(
+                words.contains("existing"),
                 words.contains("announced"),
                 !words.contains("ephemeral"),
                 (int) words.stream().filter(word -> word.startsWith("lower")).count(),
@@ -90,6 +91,7 @@ class BootstrapGateTest {
             3, silent held,                -1,    -1
             3, announced held,             -1,    -1
             3, disk,                       -1,    -1
+            3, existing live neighbor,     -1,    -1
             1, unchecked,                   0,  1000
             1, unchecked ephemeral,         0,     0
             1, announced,                   0,  4000
@@ -97,6 +99,7 @@ class BootstrapGateTest {
             1, lower1,                      0, 10000
             1, lower1 lower2,               0, 20000
             1, disk,                       -1,    -1
+            1, existing ephemeral,         -1,    -1
             """)
     void opensAtTheTimeThatTheFactsAllow(int expected, String facts, long acceptsAt, long proposesAt) {
         gate = gate(expected);

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.ConsistentData;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Members with {@code existing-group}. One that uses another directory is like one whose volume is not mounted. */
+class ExistingGroupTest {
+    private static void restartWithoutVolumes(DurableCluster cluster) {
+        cluster.powerOff(0, 1, 2);
+        cluster.options.setExistingGroup(true).setBootstrapTimeout(Duration.ZERO).setConsistentDataDir("/empty");
+        cluster.start(0, 1, 2);
+        cluster.sleep(10);
+        IntStream.of(0, 1, 2).forEach(host -> assertWaits(cluster, host));
+    }
+
+    private static void assertWaits(DurableCluster cluster, int host) {
+        assertThat(cluster.status(host).group()).isNull();
+        assertThat(cluster.status(host).trouble()).contains("existing-group");
+    }
+
+    @Test
+    void membersWithoutTheirVolumesWaitAndResumeWithThem() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            restartWithoutVolumes(cluster);
+            Future<Long> invoice = cluster.submit(0, data -> data.counter("counter").incrementAndGet());
+            cluster.await(invoice::isComplete);
+            assertThat(invoice.cause()).hasMessageContaining("existing-group");
+
+            cluster.stop(0, 1);
+            cluster.options.setConsistentDataDir(DurableCluster.DIRECTORY);
+            cluster.start(0, 1);
+
+            assertThat(cluster.counter(2)).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void aBackupCanBeRestored() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            Path backup = cluster.call(0, ConsistentData::backup);
+            restartWithoutVolumes(cluster);
+
+            cluster.call(0, data -> data.restore(backup));
+
+            cluster.awaitVoters(1, 3);
+            assertThat(cluster.counter(1)).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void aSingleMemberWaitsForAnOperatorsRestart() {
+        DurableCluster.run(cluster -> {
+            cluster.options.setExpectedMembers(1).setSeedNodes(List.of()).setExistingGroup(true);
+            cluster.start(0);
+            cluster.sleep(70);
+            assertWaits(cluster, 0);
+
+            cluster.call(0, data -> data.restart(true));
+
+            assertThat(cluster.add(0, 1)).isOne();
+        });
+    }
+
+    @Test
+    void aMemberDoesNotCompleteTheMajorityOfOneWithoutTheSetting() {
+        DurableCluster.run(cluster -> {
+            cluster.options.setBootstrapTimeout(Duration.ZERO);
+            cluster.start(0);
+            cluster.options.setExistingGroup(true);
+            cluster.start(1, 2);
+            cluster.sleep(10);
+
+            assertThat(cluster.status(0).group()).isNull();
+            assertWaits(cluster, 1);
+        });
+    }
+}
