@@ -462,7 +462,7 @@ final class NodeStarter {
                             ? "To keep the stored keys, set node-id and cluster-id to the stored values."
                                     + " Otherwise, use another data directory, or empty this one"
                             : "If this consistent-data-dir is a copy, do not use it or its ids, because it could displace the"
-                                    + " original: start with an empty directory, and restore a backup. Only if it is the"
+                                    + " original: use another directory, and restore a backup. Only if it is the"
                                     + " original, set node-id and cluster-id to the stored values"));
         });
     }
