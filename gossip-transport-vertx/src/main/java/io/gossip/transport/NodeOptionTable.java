@@ -593,7 +593,8 @@ public final class NodeOptionTable {
             .scopes(VERTICLE, CLUSTER_MANAGER)
             .defaultValue(false)
             .description("Whether the Raft group exists already, so that this member never takes part in a bootstrap.")
-            .guidance("Set it on all data members after the first start. Members that have lost their data, or whose volumes are not mounted, then wait instead of counting from 0. A restore and `gossip group restart` still work.")
+            .guidance(
+                    "Set it on all data members after the first start. Members that have lost their data, or whose volumes are not mounted, then wait instead of counting from 0. A restore and `gossip group restart` still work.")
             .fixed();
 
     static final Option<QuorumRecovery> QUORUM_RECOVERY = OPTIONS.define(

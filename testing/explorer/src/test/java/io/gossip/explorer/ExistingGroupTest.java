@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 class ExistingGroupTest {
     private static void restartWithoutVolumes(DurableCluster cluster) {
         cluster.powerOff(0, 1, 2);
-        cluster.options.setExistingGroup(true).setBootstrapTimeout(Duration.ZERO).setConsistentDataDir("/empty");
+        cluster.options
+                .setExistingGroup(true)
+                .setBootstrapTimeout(Duration.ZERO)
+                .setConsistentDataDir("/empty");
         cluster.start(0, 1, 2);
         cluster.sleep(10);
         IntStream.of(0, 1, 2).forEach(host -> assertWaits(cluster, host));
@@ -31,7 +34,8 @@ class ExistingGroupTest {
         DurableCluster.run(cluster -> {
             cluster.form(3);
             restartWithoutVolumes(cluster);
-            Future<Long> invoice = cluster.submit(0, data -> data.counter("counter").incrementAndGet());
+            Future<Long> invoice =
+                    cluster.submit(0, data -> data.counter("counter").incrementAndGet());
             cluster.await(invoice::isComplete);
             assertThat(invoice.cause()).hasMessageContaining("existing-group");
 

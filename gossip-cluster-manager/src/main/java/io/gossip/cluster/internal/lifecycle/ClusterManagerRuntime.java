@@ -138,7 +138,7 @@ public final class ClusterManagerRuntime {
         mapConflicts = new MapKindConflictDetector(NodeInternals.of(node).members());
         joinBarrier = new JoinSyncBarrier(context, node, members, maps, statusRecorder);
         hold = new HoldBarrier(context, node, maps, controlKeys, statusRecorder);
-        outage = new OutageReporter(NodeInternals.of(node).members(), maps, controlKeys, statusRecorder);
+        outage = new OutageReporter(NodeInternals.of(node).members(), maps, controlKeys);
     }
 
     private StateVersionAckTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
@@ -300,6 +300,7 @@ public final class ClusterManagerRuntime {
     /** Ends the start, after the node has joined the Raft group, if it does. The member may still be {@linkplain Hold held}. */
     public Future<Void> finishStart() {
         return runOnNode(access -> {
+            GroupCheck group = new GroupCheck(node::group, maps.replica()::runningMillis);
             ClusterManagerStatusCollector status = new ClusterManagerStatusCollector(
                     maps,
                     statusRecorder,
@@ -310,10 +311,13 @@ public final class ClusterManagerRuntime {
                             hold::problem,
                             hold::voterProblem,
                             busBacklog::problem,
-                            new GroupCheck(node::group, maps.replica()::runningMillis)::problem),
+                            group::problem),
                     List.of(announcements, registrations),
                     fallbackWrites);
-            return hold.await(access, () -> statusRecorder.useSource(status));
+            return hold.await(access, () -> {
+                statusRecorder.useSource(status);
+                outage.watch(group);
+            });
         });
     }
 

@@ -3,14 +3,14 @@ package io.gossip.cluster.internal.lifecycle;
 
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
-import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
+import io.gossip.cluster.internal.status.GroupCheck;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
-import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Runs {@link Outage} on a node, and announces an overdue one to new members. Confined to the context of the node. */
 final class OutageReporter {
@@ -20,19 +20,19 @@ final class OutageReporter {
     private final MemberTable members;
     private final MapReplicationRuntime maps;
     private final ControlKeyWriter keys;
-    private final ClusterManagerStatusRecorder status;
     private final Outage outage = new Outage();
+    private @Nullable GroupCheck group;
     private long nextStepMillis;
 
-    OutageReporter(
-            MemberTable members,
-            MapReplicationRuntime maps,
-            ControlKeyWriter keys,
-            ClusterManagerStatusRecorder status) {
+    OutageReporter(MemberTable members, MapReplicationRuntime maps, ControlKeyWriter keys) {
         this.members = members;
         this.maps = maps;
         this.keys = keys;
-        this.status = status;
+    }
+
+    /** Counts the outages of the Raft group from now on. Called when this member has joined. */
+    void watch(GroupCheck check) {
+        group = check;
     }
 
     static boolean isOverdueAt(GossipedReplicationPeerInfo peer) {
@@ -54,7 +54,8 @@ final class OutageReporter {
 
     /** A member that cannot reach a working group must not end the hold for everybody. */
     private boolean isGroupImpaired() {
-        return status.summary().problems().stream().anyMatch(problem -> problem.kind() == Kind.GROUP_UNAVAILABLE)
+        return group != null
+                && group.outage().isPresent()
                 && members.members().stream().filter(Member::isLive).noneMatch(OutageReporter::leads);
     }
 

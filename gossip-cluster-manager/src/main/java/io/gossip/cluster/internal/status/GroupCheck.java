@@ -26,8 +26,13 @@ public final class GroupCheck {
         this.workedMillis = runningMillis.getAsLong();
     }
 
-    /** {@return the problem according to the latest status of the group} Requests a newer status once a second. */
     public Optional<Problem> problem() {
+        return outage().map(reason ->
+                new Problem(Kind.GROUP_UNAVAILABLE, "Locks, counters and consistent maps are unavailable: " + reason));
+    }
+
+    /** {@return why operations fail, according to the latest status of the group} Requests a newer status once a second. */
+    public Optional<String> outage() {
         long now = runningMillis.getAsLong();
         if (now >= nextPollMillis) {
             nextPollMillis = now + POLL_MILLIS;
@@ -35,9 +40,6 @@ public final class GroupCheck {
         }
         String reason = trouble;
         workedMillis = reason == null ? now : workedMillis;
-        return now - workedMillis < ELECTION_MILLIS
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        Kind.GROUP_UNAVAILABLE, "Locks, counters and consistent maps are unavailable: " + reason));
+        return now - workedMillis < ELECTION_MILLIS ? Optional.empty() : Optional.ofNullable(reason);
     }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param seeds the seed nodes, or null until they have been checked
  */
 public record GroupSigns(
-        boolean isDeclared, boolean isAnnounced,
+        boolean isDeclared,
+        boolean isAnnounced,
         boolean hasFixedPort,
         int lowerPorts,
         @Nullable Seeds seeds) {

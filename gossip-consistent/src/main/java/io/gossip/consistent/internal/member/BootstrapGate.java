@@ -84,7 +84,8 @@ final class BootstrapGate {
             return new Answer.Fail(RaftFailureMessages.cannotBootstrap(facts.diskFault));
         }
         if (facts.signs.isDeclared()) {
-            return new Answer.Fail(refusal("existing-group is set") + ". For the first start of a cluster, remove existing-group");
+            return new Answer.Fail(
+                    refusal("existing-group is set") + ". For the first start of a cluster, remove existing-group");
         }
         boolean isPatient = nowMillis < settings.bootstrapTimeoutMillis() || facts.isStartHeld;
         String doubt = isPatient ? doubt(facts.signs, nowMillis) : null;
@@ -130,7 +131,8 @@ final class BootstrapGate {
     }
 
     private static String refusal(String cause) {
-        return "this member has found no Raft group, and bootstraps none because " + cause + ". Check the seed nodes and"
+        return "this member has found no Raft group, and bootstraps none because " + cause
+                + ". Check the seed nodes and"
                 + " the network, and that the voters run with their volumes mounted at consistent-data-dir. If the data is"
                 + " lost for good, run 'gossip group restart --url URL --node ID' with --from and a backup, or with"
                 + " --allow-empty";

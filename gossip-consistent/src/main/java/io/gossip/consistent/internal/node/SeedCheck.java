@@ -66,7 +66,8 @@ final class SeedCheck {
     }
 
     GroupSigns signs(boolean isAnnounced) {
-        return new GroupSigns(isDeclared, isAnnounced, hasFixedPort, liveLowerPorts(), seeds == null ? null : describeSeeds());
+        return new GroupSigns(
+                isDeclared, isAnnounced, hasFixedPort, liveLowerPorts(), seeds == null ? null : describeSeeds());
     }
 
     private int liveLowerPorts() {
