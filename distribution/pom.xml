@@ -34,11 +34,6 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
-      <artifactId>gossip-consistent</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.gossip</groupId>
       <artifactId>gossip-messaging</artifactId>
       <scope>test</scope>
     </dependency>

@@ -87,7 +87,14 @@ class TarballIT {
                 .map(component -> component.path("name").asString())
                 .toList();
         assertThat(names)
-                .contains("gossip-core", "gossip-cli", "vertx-core", "netty-transport", "zstd-jni", "picocli")
+                .contains(
+                        "gossip-core",
+                        "gossip-cli",
+                        "vertx-core",
+                        "netty-transport",
+                        "zstd-jni",
+                        "picocli",
+                        "microraft")
                 .doesNotContain("assertj-core", "junit-jupiter", "kubernetes-model-core", "helm-java");
     }
 
