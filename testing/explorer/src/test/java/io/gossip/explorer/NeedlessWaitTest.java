@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -111,6 +112,25 @@ class NeedlessWaitTest {
                 assertThat(problems(simulation, owner)).doesNotContain(Kind.UNCONFIRMED_REGISTRATIONS);
                 simulation.await(paused.call(vertx -> vertx.eventBus().request(round + 2, "")));
             }
+        });
+    }
+
+    @Test
+    void aRegistrationPassesEntriesOfTheFallbackThatEachFillADatagram() {
+        Simulation.run(1, simulation -> {
+            GossipNodeOptions options = new GossipNodeOptions().setMaxDatagramBytes(1_232).setProtocolVersion(ProtocolChoice.V0);
+            List<Member> members = cluster(simulation, 2, options);
+            Member owner = members.get(0);
+            simulation.await(Future.all(IntStream.range(0, 600)
+                    .mapToObj(i -> call(owner, map -> map.put("session-" + i, "x".repeat(1_000))))
+                    .toList()));
+            members.forEach(member -> member.host().block(Port.PEER));
+            while (!problems(simulation, owner).contains(Kind.GOSSIP_FALLBACK)) {
+                simulation.sleep(ofMillis(100));
+            }
+            simulation.sleep(ofMillis(300));
+
+            within(simulation, ofSeconds(2), register(owner, "new"));
         });
     }
 

@@ -55,6 +55,8 @@ public final class WriteReceiptTracker {
         boolean isAsked;
         long askedFrom;
         long askedNanos;
+        /** Whether the request is the first to follow a datagram with its entry, which it can overtake. */
+        boolean mayHaveOvertaken;
 
         Peer(TrackedMember member) {
             this.member = member;
@@ -167,7 +169,7 @@ public final class WriteReceiptTracker {
             }
             peer.report(version);
             // Repeating a request that did not advance the member would not help before the rounds have.
-            if (version != peer.askedFrom) {
+            if (version != peer.askedFrom || peer.mayHaveOvertaken) {
                 peer.isAsked = false;
             }
         }
@@ -223,6 +225,8 @@ public final class WriteReceiptTracker {
         }
         peer.isAsked = true;
         peer.askedNanos = nowNanos;
+        peer.mayHaveOvertaken = false;
+        long formerFrom = peer.askedFrom;
         // A member that lacks more reports that, and gets it with the next request.
         peer.askedFrom = peer.hasReported ? peer.reported : push.reachBack(members.self, version - 1);
         GossipAddress target = peer.member.identity().gossipAddress();
@@ -231,6 +235,7 @@ public final class WriteReceiptTracker {
         if (Long.compareUnsigned(peer.reported, version) < 0) {
             byte[] request = outgoing.receipt(protocol, peer.member, peer.askedFrom, true);
             if (outgoing.wasRequestBlocked()) { // the rounds would carry about one such entry a second
+                peer.mayHaveOvertaken = peer.askedFrom != formerFrom;
                 int maxBytes = members.config().maxDatagramBytes();
                 send(
                         outgoing.push(protocol, Map.of(members.self, peer.askedFrom), target, maxBytes)
