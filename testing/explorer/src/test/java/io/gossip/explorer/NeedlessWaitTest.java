@@ -118,7 +118,8 @@ class NeedlessWaitTest {
     @Test
     void aRegistrationPassesEntriesOfTheFallbackThatEachFillADatagram() {
         Simulation.run(1, simulation -> {
-            GossipNodeOptions options = new GossipNodeOptions().setMaxDatagramBytes(1_232).setProtocolVersion(ProtocolChoice.V0);
+            GossipNodeOptions options =
+                    new GossipNodeOptions().setMaxDatagramBytes(1_232).setProtocolVersion(ProtocolChoice.V0);
             List<Member> members = cluster(simulation, 2, options);
             Member owner = members.get(0);
             simulation.await(Future.all(IntStream.range(0, 600)
