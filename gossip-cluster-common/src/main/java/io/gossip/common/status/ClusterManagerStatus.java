@@ -148,7 +148,7 @@ public record ClusterManagerStatus(
         DISK_SLOW(Severity.DEGRADED),
         /** This member found its Raft log damaged at the start, and has set it aside. */
         LOG_DAMAGED(Severity.DEGRADED),
-        /** This member's stored replica does not vote beside a rival group, until an operator chooses one of the two. */
+        /** This member's stored replica does not vote beside a rival group, or is an older copy. An operator chooses the data. */
         LOG_PARKED(Severity.DEGRADED),
         /** This member has a {@code consistent-data-dir}, but some voters have none. */
         NOT_DURABLE(Severity.DEGRADED),

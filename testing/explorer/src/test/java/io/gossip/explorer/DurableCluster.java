@@ -5,6 +5,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.common.internal.status.Health;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.junit.internal.simulation.Host;
@@ -135,6 +137,12 @@ final class DurableCluster {
                     && status.voters().size() == count
                     && status.voters().stream().allMatch(voter -> voter.matches("m[0-9]"));
         });
+    }
+
+    List<Kind> problems(int host) {
+        return Health.problems(Objects.requireNonNull(member(host).node())).stream()
+                .map(Problem::kind)
+                .toList();
     }
 
     boolean isReady(int host) {

@@ -29,8 +29,16 @@ public record Durability(
         return memoryVoters.isEmpty() && !(status.voters().isEmpty() && awaitedVoters.isEmpty());
     }
 
-    /** A stored log, with the term and the index of its last entry and the size of its file. */
-    public record Log(Use use, String group, long term, long index, long bytes) {}
+    /**
+     * A stored log, with the term and the index of its last entry and the size of its file.
+     *
+     * @param isOlderCopy whether it is parked because it lacks entries that it must once have had
+     */
+    public record Log(Use use, String group, long term, long index, long bytes, boolean isOlderCopy) {
+        public Log(Use use, String group, long term, long index, long bytes) {
+            this(use, group, term, index, bytes, false);
+        }
+    }
 
     /** A member's use of its stored log. */
     public enum Use {
@@ -38,7 +46,7 @@ public record Durability(
         ACTIVE,
         /** It has left the group or has failed, so it may lack later writes. An operator can restart the group from it. */
         RETIRED,
-        /** It does not vote, because other members work in a rival group. An operator must choose one of the groups. */
+        /** It does not vote, because other members work in a rival group, or because it is an older copy. An operator must choose. */
         PARKED
     }
 }

@@ -37,7 +37,13 @@ public final class StorageProblems {
                                     + ". Check the disk, and keep that file. The other voters replace the replica if they have a quorum"));
         }
         Durability.Log log = facts.log();
-        if (log != null && log.use() == Durability.Use.PARKED) {
+        if (log != null && log.isOlderCopy()) {
+            problems.add(new Problem(
+                    Kind.LOG_PARKED,
+                    "This member does not vote, because its consistent-data-dir is an older copy that lacks committed writes."
+                            + " Start it with its latest directory. If that is lost, run"
+                            + " 'gossip group restart --url URL --node ID' at the member with the latest log"));
+        } else if (log != null && log.use() == Durability.Use.PARKED) {
             problems.add(new Problem(
                     Kind.LOG_PARKED,
                     "This member has stored data of the Raft group " + Explanation.name(log.group()) + " (term "

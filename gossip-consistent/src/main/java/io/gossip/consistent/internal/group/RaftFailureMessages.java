@@ -64,6 +64,13 @@ public final class RaftFailureMessages {
                 + ", run it at the leader of that group" + OTHER_GROUP;
     }
 
+    public static String outdated(String group) {
+        return "this member's consistent-data-dir is an older copy, because another member has stored committed writes of the Raft"
+                + " group " + Explanation.name(group) + " that it lacks, so its replica does not vote. Start this member with its"
+                + " latest directory. If that is lost, run 'gossip group restart --url URL --node ID' at the member with the"
+                + " latest log. This member's log is kept as a retired one";
+    }
+
     public static String damaged(String cause) {
         return "The stored Raft log cannot be used: " + cause + ". This member gets a new replica from the other voters"
                 + " if they have a quorum. Check the disk, and keep the damaged file until the group works";

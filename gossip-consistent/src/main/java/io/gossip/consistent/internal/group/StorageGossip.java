@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.VoterId;
 import java.util.Comparator;
 import java.util.List;
@@ -28,8 +29,16 @@ public interface StorageGossip {
                 Comparator.comparingLong(Found::term).thenComparingLong(Found::index);
     }
 
-    /** Announces a claim, for the life of this process. */
-    default void announce(Claim claim) {}
+    /** Announces a claim; null ends it, so that the leader no longer waits for that voter at this process. */
+    default void announce(@Nullable Claim claim) {}
+
+    /** Announces that a group has committed its log up to a position. That stays true, so the announcement does not end. */
+    default void announceCommitted(String group, LogPosition position) {}
+
+    /** {@return what the live members know that a group has committed} */
+    default LogPosition committed(String group) {
+        return LogPosition.START;
+    }
 
     /** Announces what this member has found; null ends the announcement. */
     default void announceFound(@Nullable Found found) {}

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.Explanation;
 import io.gossip.consistent.internal.group.GroupSuccession.Group;
@@ -36,6 +37,8 @@ public final class GroupStorage {
     private List<String> lastVoters = List.of();
     private @Nullable Found found;
     private @Nullable StoredReplica retired;
+    private String committedGroup = "";
+    private LogPosition committed = LogPosition.START;
     private @Nullable String damage;
     private @Nullable String failure;
     private boolean hasHistory;
@@ -58,6 +61,9 @@ public final class GroupStorage {
             requested = stored;
             lastVoters = group.voters();
             StoredReplica log = opened.replica();
+            if (log != null && log.initial().group().equals(group.name())) {
+                announceCommitted(group.name(), log.committed());
+            }
             announce(
                     new Found(
                             group.name(),
@@ -73,11 +79,32 @@ public final class GroupStorage {
 
     /** Announces the later of two logs. A learner that has not caught up has less than the log that it retired. */
     private void announce(Found active, @Nullable StoredReplica former) {
+        if (former != null) {
+            announceCommitted(active.group(), former.committed());
+        }
         Found other = former == null
                 ? active
                 : new Found(active.group(), former.lastTerm(), former.lastIndex(), active.voters());
         retired = Found.BY_LOG.compare(other, active) > 0 ? former : null;
         found = retired == null ? active : other;
+        environment.storage().announceFound(found);
+    }
+
+    /** Lets a replica that runs on an older copy of its log find that out. A leader counts its own entries before they are flushed. */
+    void announceCommitted(String group, LogPosition position) {
+        Journal open = writable();
+        LogPosition known = group.equals(committedGroup) ? committed : LogPosition.START;
+        if (open != null && !known.covers(position)) {
+            LogPosition highest = known.max(position);
+            committedGroup = group;
+            committed = highest;
+            open.afterAll(() -> environment.storage().announceCommitted(group, highest));
+        }
+    }
+
+    /** Announces that the log in use is none to restart the group from. */
+    void announceOutdated(String group) {
+        found = new Found(group, 0, 0, lastVoters);
         environment.storage().announceFound(found);
     }
 
@@ -205,6 +232,14 @@ public final class GroupStorage {
         return journal == null ? null : new RaftReplicaServer.Storage(journal, journal.begin(initialVoters, voter));
     }
 
+    /** Records how far the replica that is about to be retired knew its log to be committed. */
+    void committed(long index) {
+        Journal open = writable();
+        if (open != null) {
+            open.committed(index);
+        }
+    }
+
     /** Records that the replica must never vote again. Its log is kept. */
     void retire() {
         Journal open = writable();
@@ -221,11 +256,16 @@ public final class GroupStorage {
         }
     }
 
-    /** Notes that the group has committed this member's promotion, so that its new log has all that the retired ones had. */
-    void promoted() {
+    /** Deletes the retired logs that have committed nothing beyond what the group is known to have, and keeps the others for good. */
+    void deleteRetired(LogPosition inGroup) {
         Journal open = writable();
         if (open != null) {
-            open.dropRetired();
+            open.dropRetired(
+                    inGroup,
+                    file -> environment.error("Kept a retired Raft log as " + file
+                            + ", because it cannot be read or has committed writes that the group lacks. The group may have"
+                            + " resumed from an older copy of a consistent-data-dir. Check the application's data. To continue"
+                            + " with that log instead, pass the file to 'gossip group restart --from'"));
         }
     }
 
@@ -278,13 +318,13 @@ public final class GroupStorage {
     }
 
     /** {@return the log that is in use, or else the retired one that an operator can restart the group from, or null} */
-    Durability.@Nullable Log log(Durability.Use use) {
+    Durability.@Nullable Log log(Durability.Use use, boolean isOlderCopy) {
         if (journal == null || requested == null) {
             return null;
         }
         Journal.Stats stats = journal.stats();
         if (use != Durability.Use.RETIRED) {
-            return new Durability.Log(use, requested.name(), stats.lastTerm(), stats.lastIndex(), stats.fileBytes());
+            return new Durability.Log(use, requested.name(), stats.lastTerm(), stats.lastIndex(), stats.fileBytes(), isOlderCopy);
         }
         return retired == null
                 ? null

@@ -196,17 +196,22 @@ final class GroupSwitcher {
         RaftReplicaServer voter = replica();
         groups.tick(voter != null && self.equals(voter.leader()));
         reviewRivals(elapsedMillis);
+        local.deleteRetiredLogs();
     }
 
     /** Must be called at the end of each tick. */
     void countOutage(LocalRaftGroupView view, long elapsedMillis) {
         RaftReplicaServer voter = replica();
         unavailableMillis = view.trouble() == null ? 0 : unavailableMillis + elapsedMillis;
-        if (unavailableMillis >= FIND_RETIRED_MILLIS
-                && !view.votes()
-                && groups.peers().leader(group()) == null
-                && (voter == null || voter.leader() == null)) {
+        if (unavailableMillis < FIND_RETIRED_MILLIS
+                || groups.peers().leader(group()) != null
+                || (voter != null && voter.leader() != null)) {
+            return;
+        }
+        if (!view.votes()) {
             storage.findRetired(voter != null);
+        } else if (voter != null && !isParked() && voter.electors().size() > 1) {
+            storage.announceCommitted(voter.group(), voter.committed());
         }
     }
 
@@ -246,7 +251,9 @@ final class GroupSwitcher {
         String group = group();
         String parkedBeside = local.state().rival();
         if (group != null && parkedBeside != null) {
-            return RaftFailureMessages.parked(group, parkedBeside);
+            return local.state().isOlderCopy()
+                    ? RaftFailureMessages.outdated(group)
+                    : RaftFailureMessages.parked(group, parkedBeside);
         }
         if (group == null || otherGroup == null) {
             return null;
@@ -400,17 +407,9 @@ final class GroupSwitcher {
 
     /** Brings the disk, the other members and the client up to date, in that order. */
     void refresh() {
-        deleteRetiredLogs();
         storeGroup();
         announce();
         updateClient();
-    }
-
-    private void deleteRetiredLogs() {
-        RaftReplicaServer node = replica();
-        if (storage.isDurable() && node != null && node.leader() != null && node.isPromoted()) {
-            storage.promoted();
-        }
     }
 
     private void storeGroup() {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import io.gossip.consistent.internal.message.LogPosition;
+import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.consistent.internal.group.GroupSuccession;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
@@ -29,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * Owns the {@linkplain ReplicaState state} of a member's replica, with one method for each transition. Not thread-safe.
  *
  * <p>A voter is started empty at most once, because a second start would forget its votes and its log.
+ *
+ * <p>A resumed replica may lack entries that a live member knows to be committed. Usually it has just been down, and it votes and
+ * catches up. It does not lead meanwhile, which costs nothing: only voters that have forgotten entries could elect it. A sole voter
+ * cannot have missed a commit, so its log is an older copy, and it is parked.
  */
 final class LocalReplica {
     private static final int MAX_FORMER_GROUPS = 64;
@@ -78,14 +84,38 @@ final class LocalReplica {
                 newServer(log.initial(), log.self(), new RaftReplicaServer.Storage(journal, journal.resume(log)));
         server.resume();
         enter(storedRival == null ? new Resuming(server, true, 0) : new Parked(server, storedRival));
+        if (state.isOlderCopy()) {
+            storage.announceOutdated(group);
+        }
     }
 
-    /** Lets the {@link ResumeGate} decide about a replica that is resuming or parked. */
+    /** Decides whether a replica from the disk may take part in its group. */
     void review(@Nullable String workingRival, long elapsedMillis) {
         RaftReplicaServer server = state.server();
-        if (server == null || state instanceof Running) {
+        if (server == null) {
             return;
         }
+        server.setKnownCommitted(environment.storage().committed(server.group()));
+        if (state.isOlderCopy()) {
+            if (groups.peers().leader(server.group()) != null) {
+                becomeDisplaced(); // it may have applied other entries than the group at the same indexes, so it cannot follow
+                environment.storage().announce(null);
+            }
+        } else if (server.isOutdated() && server.votes() && server.electors().size() == 1) {
+            becomeOlderCopy(server);
+        } else if (!(state instanceof Running)) {
+            passGate(server, workingRival, elapsedMillis);
+        }
+    }
+
+    private void becomeOlderCopy(RaftReplicaServer server) {
+        enter(new Parked(server, server.group()));
+        member.wake().run();
+        storage.announceOutdated(server.group());
+        environment.error("Parked a Raft replica: " + RaftFailureMessages.outdated(server.group()));
+    }
+
+    private void passGate(RaftReplicaServer server, @Nullable String workingRival, long elapsedMillis) {
         if (seedSearch == null) {
             seedSearch = environment.findMembers();
         }
@@ -128,6 +158,7 @@ final class LocalReplica {
         if (lastAdmissions.size() > MAX_FORMER_GROUPS) {
             lastAdmissions.remove(lastAdmissions.keySet().iterator().next());
         }
+        storeCommitted();
         becomeNone();
         VoterId id = new VoterId(self, admission);
         RaftReplicaServer server = newServer(initialVoters, id, storage.begin(initialVoters, id));
@@ -140,9 +171,33 @@ final class LocalReplica {
     /** Stops the replica, which no later process resumes. */
     void becomeRetired() {
         if (state.server() != null) {
+            storeCommitted();
             enter(new Retired());
         }
         storage.retire();
+    }
+
+    private void storeCommitted() {
+        RaftReplicaServer server = state.server();
+        if (server != null) {
+            storage.committed(server.committed().index());
+        }
+    }
+
+    /**
+     * Deletes the logs of earlier replicas once the group has committed the promotion of this one. The group must have had what they
+     * had committed before it admitted this replica, because whatever it has added since says nothing about them.
+     */
+    void deleteRetiredLogs() {
+        RaftReplicaServer server = state.server();
+        if (!storage.isDurable() || server == null || server.leader() == null || !server.isPromoted()) {
+            return;
+        }
+        long admission = server.self().admission(); // one more than the index of the configuration before it
+        long promotedBy = server.committed().membersIndex();
+        if (promotedBy >= admission) {
+            storage.deleteRetired(new LogPosition(server.lastTerm(), promotedBy, Math.max(0, admission - 1)));
+        }
     }
 
     /** Like {@link #becomeRetired}, but the group may lack writes of this replica, so its log is never deleted. */
@@ -153,7 +208,7 @@ final class LocalReplica {
 
     /** Stops the replica and all storing. The member stays a client. */
     void becomeWithdrawn(String reason) {
-        Durability.Log last = storage.log(state.use());
+        Durability.Log last = storedLog();
         storage.fail(reason);
         member.wake().run();
         enter(new Withdrawn(
@@ -189,7 +244,7 @@ final class LocalReplica {
 
     /** {@return the stored log, or null if there is none that matters} */
     Durability.@Nullable Log storedLog() {
-        return state instanceof Withdrawn withdrawn ? withdrawn.log() : storage.log(state.use());
+        return state instanceof Withdrawn withdrawn ? withdrawn.log() : storage.log(state.use(), state.isOlderCopy());
     }
 
     /** {@return the state after the latest log that this member has} It changes nothing. */

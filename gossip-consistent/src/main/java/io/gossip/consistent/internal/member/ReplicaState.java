@@ -18,7 +18,11 @@ sealed interface ReplicaState {
      */
     record Resuming(RaftReplicaServer server, boolean isAsking, long waitedMillis) implements ReplicaState {}
 
-    /** The replica waits for an operator's choice between its group and a rival. */
+    /**
+     * The replica waits for an operator's choice between its group and a rival.
+     *
+     * @param rival its own group if its log is an older copy. That is stored like a rival, so 0.5.0 parks the replica too
+     */
     record Parked(RaftReplicaServer server, String rival) implements ReplicaState {}
 
     /** The replica is an ordinary voter or learner. */
@@ -44,6 +48,11 @@ sealed interface ReplicaState {
         return null;
     }
 
+    /** {@return whether the replica is parked because its log has been proven to be an older copy} */
+    default boolean isOlderCopy() {
+        return this instanceof Parked parked && parked.rival.equals(parked.server.group());
+    }
+
     /** {@return whether the replica must neither send nor receive} */
     default boolean isPaused() {
         return this instanceof Parked || (this instanceof Resuming resuming && resuming.isAsking);
@@ -52,7 +61,7 @@ sealed interface ReplicaState {
     /** {@return the suffix of the member's announcement, which is empty unless it votes} */
     default String role(String self) {
         RaftReplicaServer server = server();
-        if (server == null || !server.votes()) {
+        if (server == null || !server.votes() || isOlderCopy()) {
             return "";
         }
         return self.equals(server.leader())

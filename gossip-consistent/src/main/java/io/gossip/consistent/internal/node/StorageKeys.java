@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.group.StorageGossip;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.core.engine.ReservedKeys;
@@ -46,6 +47,18 @@ final class StorageKeys implements StorageGossip {
                             Long.parseLong(parts.group(3)),
                             parts.group(4).lines().limit(MAX_VOTERS).toList())));
 
+    private static final Pattern COMMITTED_VALUE = Pattern.compile("(\\S{1,40}) (\\d{1,18}) (\\d{1,18}) (\\d{1,18})");
+
+    private static final Member.Key<Optional<Map.Entry<String, LogPosition>>> COMMITTED = new Member.Key<>(
+            ReservedKeys.GROUP + "-committed",
+            value -> match(COMMITTED_VALUE, value)
+                    .map(parts -> Map.entry(
+                            parts.group(1),
+                            new LogPosition(
+                                    Long.parseLong(parts.group(2)),
+                                    Long.parseLong(parts.group(3)),
+                                    Long.parseLong(parts.group(4))))));
+
     /** The directory makes generations grow. If it has lost its member log, they may not, so a live claimant comes first. */
     private static final BinaryOperator<Member> LATER = BinaryOperator.maxBy(Comparator.comparing(Member::isLive)
             .thenComparing(member -> member.identity().generation(), Long::compareUnsigned));
@@ -54,6 +67,7 @@ final class StorageKeys implements StorageGossip {
     private final BiConsumer<String, Optional<String>> writer;
     private final Map<Claim, String> hosts = new HashMap<>();
     private final Set<String> withdrawn = new HashSet<>();
+    private final Map<String, LogPosition> committed = new HashMap<>();
     private @Nullable Claim own;
 
     StorageKeys(MemberTable members, BiConsumer<String, Optional<String>> writer) {
@@ -66,7 +80,7 @@ final class StorageKeys implements StorageGossip {
     }
 
     static boolean areAffectedBy(MemberEvent event) {
-        return event.concerns(CLAIM.name(), WITHDRAWN);
+        return event.concerns(CLAIM.name(), COMMITTED.name(), WITHDRAWN);
     }
 
     /** Reads the member table again. */
@@ -76,8 +90,12 @@ final class StorageKeys implements StorageGossip {
             claimants.put(own, members.self()); // the key may not be written yet
         }
         withdrawn.clear();
+        committed.clear();
         for (Member member : members.members()) {
             member.announced(CLAIM).ifPresent(claim -> claimants.merge(claim, member, LATER));
+            member.announced(COMMITTED)
+                    .filter(known -> member.isLive())
+                    .ifPresent(known -> committed.merge(known.getKey(), known.getValue(), LogPosition::max));
             if (member.announces(WITHDRAWN)) {
                 withdrawn.add(member.name());
             }
@@ -87,13 +105,26 @@ final class StorageKeys implements StorageGossip {
     }
 
     @Override
-    public void announce(Claim claim) {
+    public void announce(@Nullable Claim claim) {
         own = claim;
         update();
         writer.accept(
                 CLAIM.name(),
-                Optional.of(claim.group() + " " + claim.voter().admission() + " "
-                        + claim.voter().member()));
+                Optional.ofNullable(claim)
+                        .map(made -> made.group() + " " + made.voter().admission() + " "
+                                + made.voter().member()));
+    }
+
+    @Override
+    public void announceCommitted(String group, LogPosition position) {
+        writer.accept(
+                COMMITTED.name(),
+                Optional.of(group + " " + position.term() + " " + position.index() + " " + position.membersIndex()));
+    }
+
+    @Override
+    public LogPosition committed(String group) {
+        return committed.getOrDefault(group, LogPosition.START);
     }
 
     @Override

@@ -16,6 +16,11 @@ final class Flush {
         void store(List<StoredRecord> records) throws IOException;
     }
 
+    /** Runs on the writer's thread. */
+    interface Cleanup {
+        void run(LogDirectory files) throws IOException;
+    }
+
     private record Step(Action action, List<StoredRecord> records) {}
 
     final List<Runnable> waiting = new ArrayList<>();
@@ -25,9 +30,9 @@ final class Flush {
 
     long bytes;
 
-    /** The group whose retired logs are deleted at the end. */
+    /** What is done with the retired logs at the end. */
     @Nullable
-    String rejoinedGroup;
+    Cleanup cleanup;
 
     private final Deque<Step> steps = new ArrayDeque<>();
     private final Action append;
@@ -56,15 +61,15 @@ final class Flush {
 
     /** {@return whether it takes one flush of the disk, and so can measure it} */
     boolean onlyAppends() {
-        return steps.size() == 1 && steps.getFirst().action.equals(append);
+        return cleanup == null && steps.size() == 1 && steps.getFirst().action.equals(append);
     }
 
     void run(LogDirectory files) throws IOException {
         for (Step step : steps) {
             step.action.store(step.records);
         }
-        if (rejoinedGroup != null) {
-            files.deleteRetired(rejoinedGroup);
+        if (cleanup != null) {
+            cleanup.run(files);
         }
     }
 }

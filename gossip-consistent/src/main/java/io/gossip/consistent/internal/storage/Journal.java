@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.storage;
 
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.StoredRecord;
@@ -173,6 +174,13 @@ public final class Journal {
         return found;
     }
 
+    /** Stores how far the log of a stopped replica was committed, so that it is not deleted beside a group that has less. */
+    public void committed(long index) {
+        if (store != null && store.standing == Standing.ACTIVE && index > 0) {
+            queue.add(new StoredRecord.Committed(Math.min(index, store.lastIndex)), Long.MAX_VALUE, 0);
+        }
+    }
+
     /** Stores that the replica, which must have stopped, never votes again. Its data stays. */
     public void retire() {
         if (store != null && store.standing == Standing.ACTIVE) {
@@ -190,15 +198,24 @@ public final class Journal {
         if (former != null) {
             former.standing = Standing.RETIRED;
             store = null;
-            queue.replace(group == null ? List.of() : List.of(group), "displaced-" + former.groupName());
+            queue.replace(group == null ? List.of() : List.of(group), LogDirectory.DISPLACED + former.groupName());
         }
     }
 
-    /** Deletes the retired logs of the replica's group, once all that is queued is durable. The replica must be a voter. */
-    public void dropRetired() {
+    /**
+     * Deletes the retired logs of the replica's group, once all that is queued is durable. Only the first call for a replica counts.
+     *
+     * @param inGroup what the group has. A log that has committed more, or cannot be read, is kept like a displaced one
+     * @param onKept receives the new name of each such log
+     */
+    public void dropRetired(LogPosition inGroup, Consumer<Path> onKept) {
         if (store != null && store.standing == Standing.ACTIVE && !store.hasDroppedRetired) {
             store.hasDroppedRetired = true;
-            queue.next().rejoinedGroup = store.groupName();
+            String name = store.groupName();
+            List<Path> kept = new ArrayList<>();
+            Flush flush = queue.next();
+            flush.cleanup = files -> kept.addAll(files.deleteRetired(name, inGroup));
+            flush.waiting.add(() -> kept.forEach(onKept));
         }
     }
 

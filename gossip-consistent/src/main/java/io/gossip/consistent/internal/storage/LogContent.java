@@ -16,12 +16,23 @@ final class LogContent implements Consumer<StoredRecord> {
 
     boolean isRetired;
 
+    private final boolean readsState;
+
+    LogContent() {
+        this(true);
+    }
+
+    /** Without {@code readsState}, the replica has only its positions. */
+    LogContent(boolean readsState) {
+        this.readsState = readsState;
+    }
+
     @Override
     public void accept(StoredRecord record) {
         if (record instanceof StoredGroup stored) {
             group = stored;
         } else if (replica == null && record instanceof StoredRecord.Replica identity) {
-            replica = new StoredReplica(identity);
+            replica = new StoredReplica(identity, readsState);
         } else if (replica == null) {
             throw new IllegalArgumentException("it has a record that belongs to no replica");
         } else if (record instanceof StoredRecord.Retired) {

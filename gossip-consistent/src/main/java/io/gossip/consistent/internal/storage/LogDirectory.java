@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.storage;
 
+import io.gossip.consistent.internal.message.LogPosition;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.TreeMap;
 import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.transport.internal.environment.Disk;
@@ -25,6 +29,10 @@ final class LogDirectory implements Closeable {
     private static final String NEXT = LOG + ".next";
     private static final String DAMAGED = LOG + ".damaged-";
     private static final String RETIRED = LOG + ".retired-";
+
+    /** The prefix of a group's name that keeps its retired logs from ever being deleted. */
+    static final String DISPLACED = "displaced-";
+
     private static final int MAX_RETIRED = 2;
     private static final int MAX_GROUP_LENGTH = 64;
     private static final Comparator<StoredReplica> PROGRESS =
@@ -67,7 +75,7 @@ final class LogDirectory implements Closeable {
                 close();
                 content = new LogContent();
                 disk.forceDirectory(directory); // or a deleted draft could return, and take the place of the log
-                setAside(DAMAGED);
+                setAside(path, DAMAGED);
             } catch (BatchFile.ReadException e) {
                 // The error may pass, and the log may be the only copy, so the operator decides.
                 throw new IOException(
@@ -117,10 +125,10 @@ final class LogDirectory implements Closeable {
     }
 
     /** {@return the most advanced retired replica of a group} {@code current} is the content of the log. */
-    private @Nullable StoredReplica bestRetired(String group, LogContent current) throws IOException {
-        StoredReplica best = current.isRetired ? withDataOf(group, current) : null;
+    private @Nullable StoredReplica bestRetired(String group, @Nullable LogContent current) throws IOException {
+        StoredReplica best = current != null && current.isRetired ? withDataOf(group, current) : null;
         for (int number : numbers(retired(group))) {
-            StoredReplica other = withDataOf(group, contentOf(retired(group) + number));
+            StoredReplica other = withDataOf(group, contentOf(retired(group) + number, true));
             if (other != null && (best == null || PROGRESS.compare(other, best) > 0)) {
                 best = other;
             }
@@ -130,31 +138,30 @@ final class LogDirectory implements Closeable {
 
     @Nullable
     StoredReplica readRetired(String group) throws IOException {
-        return bestRetired(group, log == null ? new LogContent() : contentOf(LOG));
+        return bestRetired(group, log == null ? null : contentOf(LOG, true));
     }
 
-    /** Deletes the retired logs that a more advanced one makes redundant, since that has all their committed entries. */
+    /** Deletes the retired logs whose committed entries the most advanced one has. */
     private void pruneRetired(String group) throws IOException {
-        StoredReplica best = null;
-        int bestNumber = 0;
+        Map<String, StoredReplica> logs = new TreeMap<>();
         for (int number : numbers(retired(group))) {
-            StoredReplica other = withDataOf(group, contentOf(retired(group) + number));
-            if (other == null) {
-                continue;
+            StoredReplica replica = withDataOf(group, contentOf(retired(group) + number, false));
+            if (replica != null) {
+                logs.put(retired(group) + number, replica);
             }
-            boolean isBetter = best == null || PROGRESS.compare(other, best) > 0;
-            if (best != null) {
-                disk.delete(directory.resolve(retired(group) + (isBetter ? bestNumber : number)));
-            }
-            if (isBetter) {
-                best = other;
-                bestNumber = number;
+        }
+        StoredReplica best = logs.values().stream().max(PROGRESS).orElse(null);
+        for (Map.Entry<String, StoredReplica> other : logs.entrySet()) {
+            if (best != null
+                    && best != other.getValue()
+                    && best.end().covers(other.getValue().committed())) {
+                disk.delete(directory.resolve(other.getKey()));
             }
         }
     }
 
-    private static @Nullable StoredReplica withDataOf(String group, LogContent content) {
-        StoredReplica replica = content.replica;
+    private static @Nullable StoredReplica withDataOf(String group, @Nullable LogContent content) {
+        StoredReplica replica = content == null ? null : content.replica;
         return replica != null
                         && replica.lastIndex() > 0
                         && replica.initial().group().equals(group)
@@ -162,13 +169,13 @@ final class LogDirectory implements Closeable {
                 : null;
     }
 
-    /** {@return the content of a file, which is empty if it is unusable} A retired log must not stop the current one. */
-    private LogContent contentOf(String name) {
-        LogContent content = new LogContent();
+    /** {@return the content of a file, or null if it is unusable} A retired log must not stop the current one. */
+    private @Nullable LogContent contentOf(String name, boolean readsState) {
+        LogContent content = new LogContent(readsState);
         try {
-            return damageOf(directory.resolve(name), content) == null ? content : new LogContent();
+            return damageOf(directory.resolve(name), content) == null ? content : null;
         } catch (IOException unreadable) {
-            return new LogContent();
+            return null;
         }
     }
 
@@ -208,7 +215,7 @@ final class LogDirectory implements Closeable {
             close();
             if (formerGroup != null) {
                 draft.keep();
-                setAside(retired(formerGroup));
+                setAside(path, retired(formerGroup));
                 disk.forceDirectory(directory);
             }
             use(draft.renameTo(path));
@@ -246,10 +253,19 @@ final class LogDirectory implements Closeable {
         use(next);
     }
 
-    void deleteRetired(String group) throws IOException {
+    /** Deletes the retired logs that have committed nothing beyond a position; {@return the new names of the others} */
+    List<Path> deleteRetired(String group, LogPosition inGroup) throws IOException {
+        List<Path> kept = new ArrayList<>();
         for (int number : numbers(retired(group))) {
-            disk.delete(directory.resolve(retired(group) + number));
+            Path file = directory.resolve(retired(group) + number);
+            LogContent content = contentOf(retired(group) + number, false);
+            if (content != null && (content.replica == null || inGroup.covers(content.replica.committed()))) {
+                disk.delete(file);
+            } else {
+                kept.add(setAside(file, retired(DISPLACED + group)));
+            }
         }
+        return kept;
     }
 
     /** Flushes the last mark, so that any later damage is detected. */
@@ -288,8 +304,10 @@ final class LogDirectory implements Closeable {
                 + group.substring(0, Math.min(group.length(), MAX_GROUP_LENGTH)).replaceAll("[^0-9a-z-]", "_") + "-";
     }
 
-    private void setAside(String prefix) throws IOException {
-        disk.rename(path, directory.resolve(prefix + (lastNumber(prefix) + 1)));
+    private Path setAside(Path file, String prefix) throws IOException {
+        Path target = directory.resolve(prefix + (lastNumber(prefix) + 1));
+        disk.rename(file, target);
+        return target;
     }
 
     private int lastNumber(String prefix) throws IOException {

@@ -3,6 +3,7 @@ package io.gossip.consistent.internal.storage;
 
 import static io.gossip.consistent.internal.microraft.PatchedMicroRaftNode.FACTORY;
 
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.consistent.internal.message.VoterId;
@@ -31,6 +32,7 @@ import java.util.List;
 public final class StoredReplica {
     private final StoredRecord.Replica identity;
     private final RaftGroupMembersView initialMembers;
+    private final boolean readsState;
     private final RaftStateMachine state = newState();
     private final Deque<LogEntry> entries = new ArrayDeque<>();
     private StoredRecord.Term term = new StoredRecord.Term(0, null);
@@ -38,7 +40,9 @@ public final class StoredReplica {
     /** The position of {@link #state}, which {@link #entries} follow. */
     private StoredRecord.Snapshot base;
 
-    StoredReplica(StoredRecord.Replica identity) {
+    /** Begins to read a log. Without {@code readsState}, only its positions are of use, and it takes little memory. */
+    StoredReplica(StoredRecord.Replica identity, boolean readsState) {
+        this.readsState = readsState;
         this.identity = identity;
         List<RaftEndpoint> voters = List.copyOf(identity.initial().voters());
         this.initialMembers = view(0, voters, voters);
@@ -53,11 +57,13 @@ public final class StoredReplica {
         } else if (record instanceof StoredRecord.Snapshot snapshot && lastIndex() == 0) {
             base = snapshot;
         } else if (record instanceof StoredRecord.State chunk && base.index() > 0 && entries.isEmpty()) {
-            state.importChunk(base.index(), chunk.items());
+            state.importChunk(base.index(), readsState ? chunk.items() : List.of());
         } else if (record instanceof StoredRecord.Committed committed && committed.index() <= lastIndex()) {
             while (base.index() < committed.index()) {
                 LogEntry entry = entries.removeFirst();
-                apply(entry, state);
+                if (readsState) {
+                    apply(entry, state);
+                }
                 base = new StoredRecord.Snapshot(entry.getTerm(), entry.getIndex(), after(entry, base.members()));
             }
         } else {
@@ -98,13 +104,35 @@ public final class StoredReplica {
         return base.index() + entries.size();
     }
 
+    /** {@return the position that is known to be committed} A configuration is committed before the next one is appended. */
+    public LogPosition committed() {
+        long committed = base.members().getLogIndex() <= base.index()
+ ? base.members().getLogIndex() : 0;
+        long latest = committed;
+        for (LogEntry entry : entries) {
+            if (entry.getOperation() instanceof UpdateRaftGroupMembersOp) {
+                committed = latest;
+                latest = entry.getIndex();
+            }
+        }
+        return new LogPosition(base.term(), Math.max(base.index(), committed), committed);
+    }
+
+    LogPosition end() {
+        return new LogPosition(lastTerm(), lastIndex(), members().getLogIndex());
+    }
+
     /** {@return the voters of the latest configuration, committed or not} */
     public List<VoterId> voters() {
+        return members().getVotingMembers().stream().map(VoterId.class::cast).toList();
+    }
+
+    private RaftGroupMembersView members() {
         RaftGroupMembersView members = base.members();
         for (LogEntry entry : entries) {
             members = after(entry, members);
         }
-        return members.getVotingMembers().stream().map(VoterId.class::cast).toList();
+        return members;
     }
 
     /** {@return the state after the whole log, from which a new group can continue} This copies the state. */

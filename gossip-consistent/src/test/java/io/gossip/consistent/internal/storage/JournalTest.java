@@ -8,6 +8,11 @@ import static io.gossip.consistent.internal.storage.JournalRig.set;
 import static io.gossip.consistent.internal.storage.JournalRig.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.microraft.RaftEndpoint;
+import io.microraft.MembershipChangeMode;
+import io.gossip.consistent.internal.message.LogPosition;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.gossip.consistent.internal.microraft.ReplicaStore;
 import io.gossip.transport.internal.environment.Disk;
 import io.gossip.transport.internal.environment.SystemDisk;
@@ -122,10 +127,48 @@ class JournalTest {
     void aVoterDropsOnlyTheRetiredLogsOfItsOwnGroup() {
         rig.begin("../h").appended(entry(1, 1, set(2)), 0);
         rig.begin("g");
-        journal.dropRetired();
+        journal.dropRetired(LogPosition.START, file -> {});
         rig.settle();
 
         assertThat(disk.list(DIRECTORY)).containsExactly("raft.log", "raft.log.retired-___h-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # Entries 2 and 4 are configurations, and entry 5 is the last. The group has:
+            # committed, term, index, configuration, whether the log is kept
+            3, 2, 3, 2, false
+            3, 1, 9, 9, true
+            3, 9, 2, 9, true
+            3, 9, 9, 1, true
+            4, 9, 9, 3, true
+            # Without a record of the commit index, the configuration before the last is known to be committed.
+            0, 0, 2, 2, false
+            0, 9, 9, 1, true
+            """)
+    void aRetiredLogIsDeletedOnlyIfTheGroupHasWhatItHadCommitted(
+            long committed, long term, long index, long membersIndex, boolean isKept) {
+        List<RaftEndpoint> self = List.of(JournalRig.SELF);
+        Object change = JournalRig.change(self, self, JournalRig.SELF, MembershipChangeMode.ADD_LEARNER);
+        for (int next = 2; next <= 5; next++) {
+            store.appended(entry(2, next, next % 2 == 0 ? change : set(next)), 0);
+        }
+        journal.committed(committed);
+        rig.begin("g");
+        journal.dropRetired(new LogPosition(term, index, membersIndex), file -> output.add(file.getFileName() + ""));
+        rig.settle();
+
+        assertThat(output).isEqualTo(isKept ? List.of("raft.log.retired-displaced-g-1") : List.of());
+        assertThat(disk.list(DIRECTORY).stream().skip(1)).containsExactlyElementsOf(output);
+    }
+
+    @Test
+    void aRetiredLogThatCannotBeReadIsKept() {
+        disk.put("raft.log.retired-g-1", new byte[100]);
+        journal.dropRetired(new LogPosition(9, 9, 9), file -> {});
+        rig.settle();
+
+        assertThat(disk.list(DIRECTORY)).containsExactly("raft.log", "raft.log.retired-displaced-g-1");
     }
 
     @Test
@@ -136,7 +179,7 @@ class JournalTest {
         assertThat(restarted.opened.replica()).isNull();
         assertThat(restarted.journal.group()).isEqualTo(JournalRig.group("g"));
         restarted.begin("g");
-        restarted.journal.dropRetired();
+        restarted.journal.dropRetired(new LogPosition(9, 9, 9), file -> {});
         restarted.close();
 
         assertThat(counter(Backup.read(disk, Path.of("raft.log.retired-displaced-g-1"))
