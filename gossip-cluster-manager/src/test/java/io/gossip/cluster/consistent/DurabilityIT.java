@@ -115,14 +115,20 @@ class DurabilityIT {
                 disks.fill(directory(leader.host())); // repeatedly, because a checkpoint frees space
                 Timing.pass(Duration.ofSeconds(1));
                 assertThat(leader.durability(Action.PROBLEMS, "")).contains("degraded (disk_failed)");
+                assertThat(leader.status().isVoter()).isFalse();
             });
             cluster.report(leader.durability(Action.PROBLEMS, ""));
             Await.until(() -> leader.call(Operation.Kind.ADD, "probe", 1));
             load.bulk.awaitWrites();
-            assertThat(leader.status().isVoter()).isFalse();
+
+            disks.free(directory(leader.host()));
+            Await.until(() -> {
+                assertThat(leader.durability(Action.PROBLEMS, "")).doesNotContain("disk_failed");
+                assertThat(leader.status().isVoter()).isTrue();
+            });
+            load.bulk.awaitWrites();
 
             killAll();
-            disks.free(directory(leader.host()));
             load.start(HOSTS);
             load.awaitProgress();
             load.stopAndCheck();

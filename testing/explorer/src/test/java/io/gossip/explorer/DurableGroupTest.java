@@ -335,11 +335,11 @@ class DurableGroupTest {
                     leader,
                     data -> data.map("map").put("key", "x".repeat(400_000)).map(true));
             assertThat(cluster.add(leader, 1)).isEqualTo(6);
-            fault.end();
             cluster.sleep(10);
             assertThat(cluster.status(leader).isVoter()).isFalse();
 
             cluster.powerOff(0, 1, 2);
+            fault.end();
             cluster.start(leader, (leader + 1) % 3);
             assertThat(cluster.counter(leader)).isEqualTo(6);
         });

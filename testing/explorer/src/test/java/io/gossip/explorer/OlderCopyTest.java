@@ -75,7 +75,8 @@ class OlderCopyTest {
 
             cluster.start(2);
             assertThat(cluster.counter(2)).isEqualTo(LATEST);
-            cluster.await(() -> cluster.problems(0).isEmpty() && cluster.status(0).isVoter());
+            cluster.await(
+                    () -> cluster.problems(0).isEmpty() && cluster.status(0).isVoter());
             cluster.awaitVoters(0, 3);
             cluster.powerOff(1);
             assertThat(cluster.counter(0)).isEqualTo(LATEST);
@@ -115,7 +116,8 @@ class OlderCopyTest {
             write(cluster, 0, 60);
             cluster.start(1);
             cluster.awaitVoters(1, 3);
-            String kept = DurableCluster.LOG + ".retired-displaced-" + cluster.status(1).group() + "-1";
+            String kept = DurableCluster.LOG + ".retired-displaced-"
+                    + cluster.status(1).group() + "-1";
             cluster.await(() -> cluster.host(1).disk().files().contains(kept));
             cluster.sleep(1);
             assertThat(cluster.simulation.timeline().toString()).contains("Kept a retired Raft log as " + kept);
@@ -132,7 +134,8 @@ class OlderCopyTest {
         DurableCluster.run(cluster -> {
             cluster.form(3);
             cluster.powerOff(0);
-            cluster.await(() -> !List.of("m0", "null").contains(String.valueOf(cluster.status(1).leader())));
+            cluster.await(() -> !List.of("m0", "null")
+                    .contains(String.valueOf(cluster.status(1).leader())));
             write(cluster, 1, LATEST - 5);
             cluster.powerOff(2);
             cluster.sleep(8);

@@ -40,7 +40,8 @@ final class PowerCuts {
         CHECKPOINT,
         VOTER_CHANGE,
         LEAVE,
-        START
+        START,
+        REOPENING
     }
 
     private static final Duration RESUME_LIMIT = ofSeconds(30);
@@ -82,6 +83,10 @@ final class PowerCuts {
 
         Optional<RaftProbe> replica() {
             return runs() ? probe.get() : Optional.empty();
+        }
+
+        boolean reopensLog() {
+            return writesCheckpoint() && replica().isEmpty();
         }
 
         boolean writesCheckpoint() {
@@ -181,6 +186,18 @@ final class PowerCuts {
                 one.start();
                 sleepUpTo(500);
             }
+            case REOPENING -> {
+                Fault broken = random.nextBoolean()
+                        ? one.host.disk().fill()
+                        : one.host.disk().fail();
+                ledger.growLog(one.process);
+                poll(() -> one.replica().isEmpty());
+                broken.end();
+                faults.add(one.host.disk().slow(ofMillis(20)));
+                ledger.write(pick(servers).process, 12);
+                poll(one::reopensLog);
+                sleepUpTo(random.nextBoolean() ? 1 : 400);
+            }
         }
         sleepUpTo(60);
     }
@@ -193,6 +210,7 @@ final class PowerCuts {
         count("cuts", true);
         count("of all members", hitsAll);
         count("during a checkpoint", victims.stream().anyMatch(Server::writesCheckpoint));
+        count("during a reopening", victims.stream().anyMatch(Server::reopensLog));
         count("during a voter change", areVotersChanging());
         count("during a leave", running.stream().anyMatch(server -> server.process.isStopping()));
         count(

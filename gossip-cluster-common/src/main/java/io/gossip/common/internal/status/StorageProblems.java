@@ -18,9 +18,7 @@ public final class StorageProblems {
         }
         List<Problem> problems = new ArrayList<>();
         if (facts.failure() != null) {
-            problems.add(new Problem(
-                    Kind.DISK_FAILED,
-                    "This member does not vote, because " + facts.failure() + ". Then restart this member"));
+            problems.add(new Problem(Kind.DISK_FAILED, "This member does not vote, because " + facts.failure()));
         } else if (facts.flushMicros() > SLOW_FLUSH_MICROS) {
             problems.add(new Problem(
                     Kind.DISK_SLOW,

@@ -66,7 +66,8 @@ public final class RaftFailureMessages {
 
     public static String outdated(String group) {
         return "this member's consistent-data-dir is an older copy, because another member has stored committed writes of the Raft"
-                + " group " + Explanation.name(group) + " that it lacks, so its replica does not vote. Start this member with its"
+                + " group " + Explanation.name(group)
+                + " that it lacks, so its replica does not vote. Start this member with its"
                 + " latest directory. If that is lost, run 'gossip group restart --url URL --node ID' at the member with the"
                 + " latest log. This member's log is kept as a retired one";
     }
@@ -77,8 +78,20 @@ public final class RaftFailureMessages {
     }
 
     public static String withdrawn(String cause) {
-        return "This member does not vote in the Raft group until it is restarted, because " + cause
+        return "This member does not vote in the Raft group, because " + cause
                 + ". It can use consistent data while the other voters have a quorum";
+    }
+
+    public static String diskFailed(String cause) {
+        return "its consistent-data-dir has failed: " + Explanation.name(cause)
+                + ". Repair or enlarge the disk, and keep its files. The member resumes by itself when it can write again";
+    }
+
+    public static String logLost(String cause) {
+        return "its consistent-data-dir has lost the Raft log: " + Explanation.name(cause)
+                + ". Mount the volume again, or move the files back. If they are lost, restart this member."
+                + " If the group has no quorum, first save what is in this member's memory, with"
+                + " 'gossip group backup --output FILE --allow-stale'";
     }
 
     public static String copied(String claimant) {

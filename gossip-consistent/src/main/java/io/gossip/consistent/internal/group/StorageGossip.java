@@ -43,8 +43,8 @@ public interface StorageGossip {
     /** Announces what this member has found; null ends the announcement. */
     default void announceFound(@Nullable Found found) {}
 
-    /** Announces that this process will not run a replica any more. */
-    default void withdraw() {}
+    /** Announces whether this process cannot run a replica. */
+    default void setWithdrawn(boolean isWithdrawn) {}
 
     /** {@return the process that runs a replica now, which is its latest claimant or else the one that it is named after} */
     default String host(String group, VoterId voter) {
@@ -56,7 +56,7 @@ public interface StorageGossip {
         return false;
     }
 
-    /** {@return the members that have {@linkplain #withdraw withdrawn}} */
+    /** {@return the members that have {@linkplain #setWithdrawn withdrawn}} */
     default Set<String> withdrawn() {
         return Set.of();
     }

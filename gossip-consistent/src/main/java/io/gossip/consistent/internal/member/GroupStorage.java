@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.Explanation;
 import io.gossip.consistent.internal.group.GroupSuccession.Group;
@@ -9,6 +8,7 @@ import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.StorageGossip.Found;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
@@ -17,6 +17,7 @@ import io.gossip.consistent.internal.storage.StoredReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +52,31 @@ public final class GroupStorage {
 
     /** Continues from a directory. {@code listener} is run when {@link #group} has changed. */
     void open(Journal.Opened opened, Runnable listener) {
-        journal = opened.journal();
         onStored = listener;
         damage = opened.damage();
+        hasHistory = opened.journal().group() != null || damage != null;
+        use(opened);
+        if (damage != null) {
+            environment.error(RaftFailureMessages.damaged(damage));
+        }
+    }
+
+    /** {@return a new journal in place of the one that has failed} Nothing is stored until it is passed to {@link #recover}. */
+    CompletableFuture<Journal.Opened> reopen() {
+        return Objects.requireNonNull(journal).reopen();
+    }
+
+    /** Ends a {@link #failure}. The member's group may have changed meanwhile, and is stored again by the next {@link #remember}. */
+    void recover(Journal.Opened opened) {
+        failure = null;
+        use(opened);
+        environment.storage().setWithdrawn(false);
+    }
+
+    private void use(Journal.Opened opened) {
+        journal = opened.journal();
         StoredGroup group = opened.journal().group();
-        hasHistory = group != null || damage != null;
-        if (group != null) {
+        if (group != null && (stored == null || stored.name().equals(group.name()))) {
             stored = new Group(group.name(), group.superseded());
             requested = stored;
             lastVoters = group.voters();
@@ -71,9 +91,6 @@ public final class GroupStorage {
                             log == null ? 0 : log.lastIndex(),
                             lastVoters),
                     opened.retired());
-        }
-        if (damage != null) {
-            environment.error(RaftFailureMessages.damaged(damage));
         }
     }
 
@@ -126,17 +143,17 @@ public final class GroupStorage {
                 environment.error("Cannot read the retired Raft logs in consistent-data-dir: " + unreadable
                         + ". Check the disk, and keep its files");
             } else if (found != null) { // otherwise the outage has ended
-                announce(active, log);
+                announce(active, log.orElse(null));
             }
         }));
     }
 
-    /** {@return the most advanced retired log of this member's group, or null if it has none} */
-    CompletableFuture<@Nullable StoredReplica> readRetired() {
+    /** {@return the most advanced retired log of this member's group} */
+    CompletableFuture<Optional<StoredReplica>> readRetired() {
         Journal open = journal;
         Group group = requested;
-        if (retired != null || open == null || group == null) {
-            return CompletableFuture.completedFuture(retired);
+        if (open == null || group == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
         return open.readRetired(group.name());
     }
@@ -159,7 +176,7 @@ public final class GroupStorage {
         return damage;
     }
 
-    /** {@return why this process runs no replica any more, or null if it can} */
+    /** {@return why this member can run no replica, or null if it can} */
     public @Nullable String failure() {
         return failure;
     }
@@ -292,13 +309,22 @@ public final class GroupStorage {
                 + Objects.requireNonNullElse(failure, "this member has stopped") + ". Check 'gossip group status'");
     }
 
-    /** Gives up storing for the life of this process. After a failed flush, nobody knows what the disk has. */
+    /** Stores nothing until it has {@linkplain #recover recovered}. After a failed flush, nobody knows what the disk has. */
     void fail(String reason) {
-        failure = reason;
+        explainFailure(reason);
+        isReading = false;
+        committed = LogPosition.START; // the announcement may have been waiting for the disk
         forgetFound();
-        environment.storage().withdraw();
-        environment.error(RaftFailureMessages.withdrawn(reason));
+        environment.storage().setWithdrawn(true);
         failWaiting();
+    }
+
+    /** Sets the cause of the {@link #failure}, and logs it if it is new. */
+    void explainFailure(String reason) {
+        if (!reason.equals(failure)) {
+            failure = reason;
+            environment.error(RaftFailureMessages.withdrawn(reason));
+        }
     }
 
     /** Stores nothing more. The owner of the journal flushes and closes it. */
@@ -324,7 +350,8 @@ public final class GroupStorage {
         }
         Journal.Stats stats = journal.stats();
         if (use != Durability.Use.RETIRED) {
-            return new Durability.Log(use, requested.name(), stats.lastTerm(), stats.lastIndex(), stats.fileBytes(), isOlderCopy);
+            return new Durability.Log(
+                    use, requested.name(), stats.lastTerm(), stats.lastIndex(), stats.fileBytes(), isOlderCopy);
         }
         return retired == null
                 ? null

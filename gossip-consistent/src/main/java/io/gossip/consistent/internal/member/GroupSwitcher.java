@@ -2,7 +2,6 @@
 package io.gossip.consistent.internal.member;
 
 import io.gossip.common.internal.status.Durability;
-import io.gossip.common.internal.status.Explanation;
 import io.gossip.consistent.internal.client.LockAcquireReleaseTracker;
 import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.GroupSuccession;
@@ -66,6 +65,7 @@ final class GroupSwitcher {
     private final QuorumRecoveryPolicy recovery;
     private final GroupStorage storage;
     private final LocalReplica local;
+    private final JournalRetry retry;
 
     /** The last group that this member has started itself. */
     private @Nullable String founded;
@@ -95,32 +95,45 @@ final class GroupSwitcher {
         this.member = member;
         this.recovery = new QuorumRecoveryPolicy(self, settings, environment);
         this.local = new LocalReplica(self, settings, environment, groups, storage, member, this::refresh);
+        this.retry = new JournalRetry(environment, storage, member.hasLeft, this::recover);
     }
 
     /** Continues with the group and the replica in a directory. */
     void resume(Journal.Opened opened) {
-        Journal journal = opened.journal();
         storage.open(opened, this::refresh);
-        journal.onFailure(failure ->
-                withdraw("its consistent-data-dir has failed: " + Explanation.name(String.valueOf(failure.getMessage()))
-                        + ". Repair or enlarge the disk, and keep its files"));
-        StoredGroup stored = journal.group();
-        if (stored == null) {
-            return;
+        follow(opened.journal());
+        local.resumeOrRetire(opened, null);
+        if (group() != null) {
+            refresh();
         }
-        groups.join(new GroupSuccession.Group(stored.name(), stored.superseded()));
-        StoredReplica log = opened.replica();
-        if (log != null && log.initial().group().equals(stored.name())) {
-            local.becomeResuming(journal, log, stored.rival());
-        }
+    }
+
+    /** Continues with a journal that has been reopened after a failure. */
+    private void recover(Journal.Opened opened) {
+        environment.info("This member can write to its consistent-data-dir again");
+        member.wake.run();
+        follow(opened.journal());
+        local.recover(opened);
+        update(groups.peers());
         refresh();
     }
 
-    /** Stops the replica for the life of this process, which stays a client. */
-    private void withdraw(String reason) {
-        if (local.state() instanceof ReplicaState.Withdrawn) {
-            return;
+    /** Joins the stored group if this member has none, and withdraws when the journal fails. */
+    private void follow(Journal journal) {
+        journal.onFailure(failure -> {
+            if (!(local.state() instanceof ReplicaState.Withdrawn)) { // a member that a copy has displaced stays so
+                withdraw(RaftFailureMessages.diskFailed(String.valueOf(failure.getMessage())));
+                retry.start();
+            }
+        });
+        StoredGroup stored = journal.group();
+        if (stored != null && group() == null) {
+            groups.join(new GroupSuccession.Group(stored.name(), stored.superseded()));
         }
+    }
+
+    /** Stops the replica. The member stays a client. */
+    private void withdraw(String reason) {
         GroupSuccession.Group stored = storage.group();
         if (founded != null && founded.equals(group()) && (stored == null || !founded.equals(stored.name()))) {
             groups.revertTo(stored); // the others would give up their data for a group without any
@@ -185,7 +198,7 @@ final class GroupSwitcher {
         String host = voter == null ? self : voter.host(voter.self());
         if (!host.equals(self)) {
             local.becomeDisplaced(); // the two logs differ from now on, so only one may ever vote again
-            withdraw(RaftFailureMessages.copied(host));
+            withdraw(RaftFailureMessages.copied(host) + ". Then restart this member");
         }
         groups.announced().forEach(this::joinGroup);
         reviewRivals(0);
@@ -291,7 +304,7 @@ final class GroupSwitcher {
     }
 
     private void moveTo(GroupSuccession.Group next) {
-        RaftReplicaServer voter = replica();
+        RaftReplicaServer voter = local.lastServer();
         tokenFloor = Math.max(tokenFloor, Math.max(locks.highestToken(), voter == null ? 0 : voter.tokenBound()));
         member.wake.run();
         groups.join(next);

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
-import io.gossip.consistent.internal.message.LogPosition;
-import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.consistent.internal.group.GroupSuccession;
+import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.StorageGossip;
@@ -15,6 +14,8 @@ import io.gossip.consistent.internal.member.ReplicaState.Retired;
 import io.gossip.consistent.internal.member.ReplicaState.Running;
 import io.gossip.consistent.internal.member.ReplicaState.Withdrawn;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.LogPosition;
+import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
@@ -76,10 +77,15 @@ final class LocalReplica {
     }
 
     /** Continues a stored replica. The claim precedes the group, or the leader would replace the voter. */
-    void becomeResuming(Journal journal, StoredReplica log, @Nullable String storedRival) {
+    private void becomeResuming(Journal journal, StoredReplica log, @Nullable String storedRival) {
         String group = log.initial().group();
-        environment.storage().announce(new StorageGossip.Claim(group, log.self()));
-        lastAdmissions.put(group, log.self().admission() - 1); // an uncommitted admission may be given again
+        long admission = log.self().admission();
+        if (!log.self().member().equals(self)) {
+            environment.storage().announce(new StorageGossip.Claim(group, log.self()));
+            admission--; // an uncommitted admission may be given again, and then names another voter
+        }
+        lastAdmissions.merge(group, admission, Math::max);
+        seedSearch = null;
         RaftReplicaServer server =
                 newServer(log.initial(), log.self(), new RaftReplicaServer.Storage(journal, journal.resume(log)));
         server.resume();
@@ -98,7 +104,8 @@ final class LocalReplica {
         server.setKnownCommitted(environment.storage().committed(server.group()));
         if (state.isOlderCopy()) {
             if (groups.peers().leader(server.group()) != null) {
-                becomeDisplaced(); // it may have applied other entries than the group at the same indexes, so it cannot follow
+                becomeDisplaced(); // it may have applied other entries than the group at the same indexes, so it cannot
+                // follow
                 environment.storage().announce(null);
             }
         } else if (server.isOutdated() && server.votes() && server.electors().size() == 1) {
@@ -209,13 +216,50 @@ final class LocalReplica {
     /** Stops the replica and all storing. The member stays a client. */
     void becomeWithdrawn(String reason) {
         Durability.Log last = storedLog();
+        StoredReplica retired = storage.retired();
         storage.fail(reason);
         member.wake().run();
         enter(new Withdrawn(
+                state,
+                retired,
                 last == null
                         ? null
                         : new Durability.Log(
                                 Durability.Use.RETIRED, last.group(), last.term(), last.index(), last.bytes())));
+    }
+
+    /**
+     * Ends a withdrawal with the directory as it has been read again. To the other replicas, the result is a process that was paused,
+     * because no message has revealed what the disk lacks. A replica of a group that this member has left meanwhile is retired.
+     */
+    void recover(Journal.Opened opened) {
+        ReplicaState former = state instanceof Withdrawn withdrawn ? withdrawn.former() : state;
+        RaftReplicaServer stopped = former.server();
+        if (stopped != null
+                && stopped.self().member().equals(self)
+                && !opened.journal().holds(stopped.group(), stopped.self())) {
+            // It was never stored, so it has never been heard. The leader may be waiting for it.
+            lastAdmissions.put(stopped.group(), stopped.self().admission() - 1);
+        }
+        storage.recover(opened);
+        enter(new None());
+        resumeOrRetire(opened, former.rival());
+    }
+
+    /** Resumes the stored replica if it belongs to this member's group. {@code rival} parks it, as a stored one does. */
+    void resumeOrRetire(Journal.Opened opened, @Nullable String rival) {
+        StoredReplica log = opened.replica();
+        StoredGroup stored = opened.journal().group();
+        GroupSuccession.Group own = groups.own();
+        if (log != null
+                && stored != null
+                && own != null
+                && log.initial().group().equals(own.name())) {
+            becomeResuming(opened.journal(), log, rival == null ? stored.rival() : rival);
+        } else if (log != null || opened.retired() != null) {
+            storage.retire();
+            enter(new Retired());
+        }
     }
 
     /** Stops the replica. If it is stored, the next process resumes it. */
@@ -247,19 +291,25 @@ final class LocalReplica {
         return state instanceof Withdrawn withdrawn ? withdrawn.log() : storage.log(state.use(), state.isOlderCopy());
     }
 
+    /** {@return the replica, or the one that a withdrawal has stopped} */
+    @Nullable
+    RaftReplicaServer lastServer() {
+        return state instanceof Withdrawn withdrawn ? withdrawn.former().server() : state.server();
+    }
+
     /** {@return the state after the latest log that this member has} It changes nothing. */
     CompletableFuture<LocalState> export() {
-        RaftReplicaServer server = state.server();
-        if (storage.retired() == null && server != null && server.hasLog()) {
+        RaftReplicaServer server = lastServer();
+        StoredReplica retired = state instanceof Withdrawn withdrawn ? withdrawn.retired() : storage.retired();
+        if (retired != null) {
+            return CompletableFuture.completedFuture(LocalState.of(retired));
+        } else if (server != null && server.hasLog()) {
             return CompletableFuture.completedFuture(
                     new LocalState(server.group(), server.lastTerm(), server.lastIndex(), server.exportWholeLog()));
         }
-        return storage.readRetired().thenApply(log -> {
-            if (log == null) {
-                throw new IllegalStateException(
-                        "this member has no copy of the consistent data. Use one that has voted");
-            }
-            return LocalState.of(log);
-        });
+        return storage.readRetired()
+                .thenApply(log -> log.map(LocalState::of)
+                        .orElseThrow(() -> new IllegalStateException(
+                                "this member has no copy of the consistent data. Use one that has voted")));
     }
 }

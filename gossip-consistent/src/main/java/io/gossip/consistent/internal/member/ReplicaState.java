@@ -4,6 +4,7 @@ package io.gossip.consistent.internal.member;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
+import io.gossip.consistent.internal.storage.StoredReplica;
 import org.jspecify.annotations.Nullable;
 
 /** The condition of a member's replica. Only {@link LocalReplica} changes it. */
@@ -34,9 +35,12 @@ sealed interface ReplicaState {
     /**
      * The member cannot use its directory, and so runs no replica.
      *
-     * @param log what it had stored until then
+     * @param former the state before. Its replica has stopped, and keeps its data for an export
+     * @param retired the retired log that was in memory
+     * @param log what the member had stored until then
      */
-    record Withdrawn(Durability.@Nullable Log log) implements ReplicaState {}
+    record Withdrawn(ReplicaState former, @Nullable StoredReplica retired, Durability.@Nullable Log log)
+            implements ReplicaState {}
 
     /** {@return the replica, or null if none exists that may vote now or later} */
     default @Nullable RaftReplicaServer server() {

@@ -148,7 +148,7 @@ final class RestartRule {
             case READING -> "This member is still reading its retired Raft log. Try again";
             case HIDDEN_LOG ->
                 "The members [" + nodeIds(facts.withdrawn) + "] cannot write to their consistent-data-dir, but may have"
-                        + " later data there than this member. Repair their disks, and restart them."
+                        + " later data there than this member. Repair their disks."
                         + " If that is impossible, stop them and try again";
             case NOT_VOTER ->
                 isRestore

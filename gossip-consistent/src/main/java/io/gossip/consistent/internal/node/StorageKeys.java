@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
-import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.group.StorageGossip;
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.internal.table.Capabilities;
@@ -137,8 +137,8 @@ final class StorageKeys implements StorageGossip {
     }
 
     @Override
-    public void withdraw() {
-        writer.accept(WITHDRAWN, Optional.of(""));
+    public void setWithdrawn(boolean isWithdrawn) {
+        writer.accept(WITHDRAWN, isWithdrawn ? Optional.of("") : Optional.empty());
     }
 
     @Override

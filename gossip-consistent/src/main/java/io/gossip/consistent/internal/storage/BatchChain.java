@@ -22,6 +22,10 @@ final class BatchChain {
     private int headerChecksum;
     private int lastChecksum;
 
+    int headerChecksum() {
+        return headerChecksum;
+    }
+
     /** {@return all that precedes the first batch, without valid marks} The chain begins anew. */
     ByteBuffer header(long magic, long salt) {
         ByteBuffer header =

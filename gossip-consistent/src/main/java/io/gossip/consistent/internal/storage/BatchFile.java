@@ -199,6 +199,17 @@ final class BatchFile implements Closeable {
         commit();
     }
 
+    /** Identifies a file by its random header, and says how long it was. */
+    record Version(int header, long length) {
+        boolean continues(Version earlier) {
+            return header == earlier.header && length >= earlier.length;
+        }
+    }
+
+    Version version() {
+        return new Version(chain.headerChecksum(), length);
+    }
+
     long length() {
         return length;
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * that list to the checkpoint and renames it.
  *
  * <p>After the first failure nothing is written and no output is released, because a second flush may report success for pages
- * that the first has lost.
+ * that the first has lost. Only a new queue continues, from what it has read again.
  *
  * <p><b>Threads:</b> confined to the member's thread. The other threads share nothing with it but the tasks that they submit.
  */
@@ -41,6 +41,10 @@ final class FlushQueue {
     private interface Work {
         /** Blocks, and returns what the member's thread does next. */
         Runnable run() throws IOException;
+    }
+
+    interface Query<T> {
+        T run(LogDirectory files) throws IOException;
     }
 
     private static final class Checkpoint {
@@ -303,17 +307,29 @@ final class FlushQueue {
         failed.complete(first);
     }
 
-    CompletableFuture<@Nullable StoredReplica> readRetired(String group) {
-        CompletableFuture<@Nullable StoredReplica> result = new CompletableFuture<>();
+    /** Runs a task on the writer's thread, between two flushes. Its failure does not stop the queue. */
+    <T> CompletableFuture<T> call(Query<T> query) {
+        CompletableFuture<T> result = new CompletableFuture<>();
         wiring.writer().execute(() -> {
             try {
-                StoredReplica found = files.readRetired(group);
+                T found = query.run(files);
                 wiring.loop().execute(() -> result.complete(found));
             } catch (IOException | RuntimeException | Error e) {
                 wiring.loop().execute(() -> result.completeExceptionally(e));
             }
         });
         return result;
+    }
+
+    /** {@return the wiring of a later queue, whose files must get other headers} */
+    Journal.Wiring nextWiring() {
+        return new Journal.Wiring(
+                wiring.disk(),
+                wiring.loop(),
+                wiring.writer(),
+                wiring.checkpointer(),
+                wiring.nanoTime(),
+                salts.nextLong());
     }
 
     CompletableFuture<@Nullable Void> close() {

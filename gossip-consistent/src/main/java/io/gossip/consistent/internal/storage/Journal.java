@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.storage;
 
-import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.consistent.internal.message.VoterId;
@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>MicroRaft expects its store to flush before it returns, but runs on the event loop. The journal therefore only queues, and
  * whatever reveals a change waits in {@link #afterAll} or {@link #afterCommit}. A crash loses only changes that nobody has seen.
+ *
+ * <p>A journal that has failed stays so, and releases no more output. {@link #reopen} makes a new one, as a start of the process would.
  *
  * <p><b>Threads:</b> {@link #open} blocks. All other methods are confined to the member's thread, and never block.
  */
@@ -88,13 +91,20 @@ public final class Journal {
         RETIRED
     }
 
+    /** The journal that has the files, which all its predecessors share. It completes when no {@link #reopen} is under way. */
+    private static final class Latest {
+        CompletableFuture<Journal> journal = new CompletableFuture<>();
+    }
+
+    private final Latest latest;
     private final Executor loop;
     private final FlushQueue queue;
     private @Nullable StoredGroup group;
     private boolean hasGroupChanged;
     private @Nullable Store store;
 
-    private Journal(LogDirectory files, LogDirectory.Found found, Wiring wiring) {
+    private Journal(LogDirectory files, LogDirectory.Found found, Wiring wiring, Latest latest) {
+        this.latest = latest;
         this.loop = wiring.loop();
         this.queue = new FlushQueue(files, wiring, found.flushNanos(), this::addLastRecords);
         this.group = found.content().group;
@@ -115,12 +125,21 @@ public final class Journal {
      * @throws IOException if the log cannot be read or flushed, or has a later format
      */
     public static Opened open(Path directory, Wiring wiring) throws IOException {
-        LogDirectory files = new LogDirectory(wiring.disk(), directory);
+        Latest latest = new Latest();
+        Opened opened = load(
+                new LogDirectory(wiring.disk(), directory), files -> files.load(wiring.nanoTime()), wiring, latest);
+        latest.journal.complete(opened.journal);
+        return opened;
+    }
+
+    private static Opened load(
+            LogDirectory files, FlushQueue.Query<LogDirectory.Found> loader, Wiring wiring, Latest latest)
+            throws IOException {
         try {
-            LogDirectory.Found found = files.load(wiring.nanoTime());
+            LogDirectory.Found found = loader.run(files);
             LogContent content = found.content();
             return new Opened(
-                    new Journal(files, found, wiring),
+                    new Journal(files, found, wiring, latest),
                     content.isRetired ? null : content.replica,
                     found.retired(),
                     found.damage());
@@ -129,6 +148,27 @@ public final class Journal {
                 throw e;
             }
         }
+    }
+
+    /**
+     * Closes a journal that has failed, and {@linkplain LogDirectory#reload reads its directory again}. The result has all that was
+     * acknowledged. If it fails, this may be repeated; a {@link LostLogException} says that the disk is not the cause.
+     */
+    public CompletableFuture<Opened> reopen() {
+        Wiring wiring = queue.nextWiring();
+        long salt = queue.nextWiring().randomSeed();
+        CompletableFuture<Opened> opened = queue.close()
+                .thenCompose(closed ->
+                        queue.call(files -> load(files, same -> same.reload(wiring.nanoTime(), salt), wiring, latest)));
+        latest.journal = opened.handle((next, failure) -> failure == null ? next.journal : this);
+        return opened;
+    }
+
+    /** {@return whether the log belongs to a voter, be it active or retired} */
+    public boolean holds(String groupName, VoterId voter) {
+        return store != null
+                && store.groupName().equals(groupName)
+                && store.identity.self().equals(voter);
     }
 
     /** {@return the group that was found or last remembered, or null} */
@@ -219,9 +259,9 @@ public final class Journal {
         }
     }
 
-    /** Reads the most advanced replica of a group whose retirement is durable, or null. Call it once at a time. */
-    public CompletableFuture<@Nullable StoredReplica> readRetired(String groupName) {
-        return queue.readRetired(groupName);
+    /** Reads the most advanced replica of a group whose retirement is durable. Call it once at a time. */
+    public CompletableFuture<Optional<StoredReplica>> readRetired(String groupName) {
+        return queue.call(files -> Optional.ofNullable(files.readRetired(groupName)));
     }
 
     /** These come last, so that they do not reach the former log if a new replica begins in the same task. */
@@ -252,7 +292,7 @@ public final class Journal {
         queue.failed.thenAccept(failure -> loop.execute(() -> listener.accept(failure)));
     }
 
-    /** {@return why the journal has stopped for good, or null if it works} */
+    /** {@return why the journal has stopped, or null if it works} */
     public @Nullable IOException failure() {
         return queue.failed.getNow(null);
     }
@@ -261,9 +301,12 @@ public final class Journal {
         return store == null ? queue.stats(0, 0) : queue.stats(store.lastTerm, store.lastIndex);
     }
 
-    /** Flushes what is queued, and closes the files. The result completes on the member's thread, also after a {@link #failure}. */
+    /**
+     * Flushes what is queued, and closes the files, also those of a journal that has {@linkplain #reopen succeeded} this one. The result
+     * completes on the member's thread, also after a {@link #failure}.
+     */
     public CompletableFuture<@Nullable Void> close() {
-        return queue.close();
+        return latest.journal.<@Nullable Void>thenCompose(last -> last.queue.close());
     }
 
     private final class Store implements ReplicaStore {

@@ -3,6 +3,8 @@ package io.gossip.consistent.internal.storage;
 
 import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.StoredRecord;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,18 @@ final class LogContent implements Consumer<StoredRecord> {
     /** Without {@code readsState}, the replica has only its positions. */
     LogContent(boolean readsState) {
         this.readsState = readsState;
+    }
+
+    /** {@return the fewest records that are read as this content} */
+    List<StoredRecord> records() {
+        List<StoredRecord> records = new ArrayList<>(group == null ? List.of() : List.of(group));
+        if (replica != null) {
+            records.addAll(replica.records());
+        }
+        if (isRetired) {
+            records.add(new StoredRecord.Retired());
+        }
+        return records;
     }
 
     @Override

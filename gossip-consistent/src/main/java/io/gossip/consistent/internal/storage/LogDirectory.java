@@ -2,18 +2,18 @@
 package io.gossip.consistent.internal.storage;
 
 import io.gossip.consistent.internal.message.LogPosition;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.TreeMap;
 import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.transport.internal.environment.Disk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +21,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Raft log and the former logs in a directory. A crash between any two file operations leaves the old log or the new one.
  *
+ * <p>It remembers what it has flushed. After a failure, it therefore {@linkplain #reload reloads} only a log that has all of that.
+ *
  * <p><b>Threads:</b> blocking, and used by one thread at a time. Another one may call {@link #prepareCheckpoint}.
  */
 final class LogDirectory implements Closeable {
+    private static final String LOCK = "lock";
     private static final String LOG = "raft.log";
     private static final String CHECKPOINT = LOG + ".new";
     private static final String NEXT = LOG + ".next";
@@ -51,6 +54,15 @@ final class LogDirectory implements Closeable {
     private @Nullable BatchFile log;
     private @Nullable Object key;
 
+    /** The file that the caller keeps locked and open, so that no other can get its key. */
+    private Disk.@Nullable Attributes lock;
+
+    /** The log as it was last flushed, or null if there has been none. */
+    private BatchFile.@Nullable Version flushed;
+
+    /** The complete file that was last about to replace the log. */
+    private BatchFile.@Nullable Version successor;
+
     LogDirectory(Disk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
@@ -63,6 +75,37 @@ final class LogDirectory implements Closeable {
 
     /** Reads the log, and makes what it has read durable: a killed process leaves unflushed pages and names. */
     Found load(LongSupplier nanoTime) throws IOException {
+        lock = disk.attributes(directory.resolve(LOCK));
+        return load(nanoTime, false);
+    }
+
+    /**
+     * Like {@link #load}, after a failure and {@link #close}. The log is then written to a new file, which shows that the disk works
+     * and has room, and leaves the pages behind whose flush has failed.
+     *
+     * @throws LostLogException if the directory was unmounted or emptied, or its log was replaced or damaged
+     */
+    Found reload(LongSupplier nanoTime, long salt) throws IOException {
+        Disk.Attributes found = disk.attributes(directory.resolve(LOCK));
+        if (lock != null && (found == null || !Objects.equals(found.key(), lock.key()))) {
+            throw new LostLogException(directory + " was unmounted, emptied or replaced");
+        }
+        prepareCheckpoint(List.of(), salt).close(); // fails before the whole log is read in vain
+        Found loaded = load(nanoTime, true);
+        if (log != null) {
+            List<Closeable> former = new ArrayList<>();
+            try (Draft draft = prepareCheckpoint(loaded.content.records(), salt)) {
+                switchTo(draft, List.of(), former::add);
+            } finally {
+                for (Closeable file : former) {
+                    file.close();
+                }
+            }
+        }
+        return loaded;
+    }
+
+    private Found load(LongSupplier nanoTime, boolean isReload) throws IOException {
         finishReplacement();
         LogContent content = new LogContent();
         if (disk.exists(path)) {
@@ -70,8 +113,15 @@ final class LogDirectory implements Closeable {
                 BatchFile file = new BatchFile(disk, path, Disk.Mode.WRITE);
                 use(file);
                 file.read(BatchFile.Kind.LOG, content);
+                if (isReload && !isOwn(file.version())) {
+                    throw new LostLogException(path + " was replaced by another file or an older copy");
+                }
                 file.recover();
+                noteFlushed(file);
             } catch (DamagedFileException e) {
+                if (isReload) {
+                    throw new LostLogException(String.valueOf(e.getMessage()));
+                }
                 close();
                 content = new LogContent();
                 disk.forceDirectory(directory); // or a deleted draft could return, and take the place of the log
@@ -83,6 +133,8 @@ final class LogDirectory implements Closeable {
                                 + (lastNumber(DAMAGED) + 1) + ", and this member gets a new replica from them",
                         e);
             }
+        } else if (flushed != null) {
+            throw new LostLogException(path + " was deleted");
         }
         long begin = nanoTime.getAsLong();
         disk.forceDirectory(directory);
@@ -90,6 +142,15 @@ final class LogDirectory implements Closeable {
         String damage = log == null ? examineDamaged(content) : null;
         return new Found(
                 content, content.group == null ? null : bestRetired(content.group.name(), content), damage, flushNanos);
+    }
+
+    private boolean isOwn(BatchFile.Version found) {
+        return (flushed != null && found.continues(flushed)) || (successor != null && found.continues(successor));
+    }
+
+    private void noteFlushed(BatchFile file) {
+        flushed = file.version();
+        successor = null;
     }
 
     private void finishReplacement() throws IOException {
@@ -205,6 +266,7 @@ final class LogDirectory implements Closeable {
         if (found == null || !Objects.equals(found.key(), key)) {
             throw new IOException("the file was deleted or replaced while the member was running");
         }
+        noteFlushed(log);
     }
 
     /** Replaces the log. The former one is kept as a retired log of {@code formerGroup}, unless that is null. */
@@ -212,6 +274,7 @@ final class LogDirectory implements Closeable {
         try (Draft draft = new Draft(disk, directory.resolve(NEXT))) {
             draft.file.begin(BatchFile.Kind.LOG, salt, records);
             draft.file.seal();
+            successor = draft.file.version();
             close();
             if (formerGroup != null) {
                 draft.keep();
@@ -219,6 +282,7 @@ final class LogDirectory implements Closeable {
                 disk.forceDirectory(directory);
             }
             use(draft.renameTo(path));
+            noteFlushed(draft.file);
         }
         if (formerGroup != null && numbers(retired(formerGroup)).size() > MAX_RETIRED) {
             pruneRetired(formerGroup);
@@ -243,6 +307,7 @@ final class LogDirectory implements Closeable {
     void switchTo(Draft checkpoint, List<StoredRecord> tail, Consumer<Closeable> closer) throws IOException {
         checkpoint.file.append(tail);
         checkpoint.file.seal();
+        successor = checkpoint.file.version();
         if (path.getFileSystem().getSeparator().equals("\\")) {
             close(); // Windows cannot replace an open file
         }
@@ -251,6 +316,7 @@ final class LogDirectory implements Closeable {
             closer.accept(log);
         }
         use(next);
+        noteFlushed(next);
     }
 
     /** Deletes the retired logs that have committed nothing beyond a position; {@return the new names of the others} */

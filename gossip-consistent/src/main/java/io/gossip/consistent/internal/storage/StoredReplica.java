@@ -3,8 +3,8 @@ package io.gossip.consistent.internal.storage;
 
 import static io.gossip.consistent.internal.microraft.PatchedMicroRaftNode.FACTORY;
 
-import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.microraft.PatchedMicroRaftNode;
@@ -17,6 +17,7 @@ import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.RaftGroupMembersView;
 import io.microraft.persistence.RestoredRaftState;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -106,8 +107,8 @@ public final class StoredReplica {
 
     /** {@return the position that is known to be committed} A configuration is committed before the next one is appended. */
     public LogPosition committed() {
-        long committed = base.members().getLogIndex() <= base.index()
- ? base.members().getLogIndex() : 0;
+        long committed =
+                base.members().getLogIndex() <= base.index() ? base.members().getLogIndex() : 0;
         long latest = committed;
         for (LogEntry entry : entries) {
             if (entry.getOperation() instanceof UpdateRaftGroupMembersOp) {
@@ -141,6 +142,17 @@ public final class StoredReplica {
         whole.install(base.index(), state.snapshot());
         entries.forEach(entry -> apply(entry, whole));
         return lastIndex() == 0 ? List.of() : whole.exportedState(whole.timeMillis());
+    }
+
+    /** {@return the fewest records that are read as this replica} */
+    List<StoredRecord> records() {
+        List<StoredRecord> records = new ArrayList<>(List.of(identity, term));
+        if (base.index() > 0) {
+            records.add(base);
+            state.snapshot().forEach(chunk -> records.add(new StoredRecord.State(chunk)));
+        }
+        entries.forEach(entry -> records.add(new StoredRecord.Appended(entry)));
+        return records;
     }
 
     StoredRecord.Term term() {

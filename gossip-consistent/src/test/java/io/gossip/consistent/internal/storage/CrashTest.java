@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Interrupts a random life of a journal before each of its file operations. */
@@ -173,6 +174,56 @@ class CrashTest {
                 operation++;
             }
             assertThat(operation).isGreaterThan(10);
+        }
+    }
+
+    @Test
+    void aJournalIsReopenedAfterAnyFailureAndAPowerCutMeanwhileLosesNothing() throws IOException {
+        Random cuts = new Random(seed);
+        for (int run = 0; run < 40; run++) {
+            CrashingDisk disk = new CrashingDisk();
+            Life life = new Life(disk, cuts.nextLong());
+            int[] untilFailure = {cuts.nextInt(40)};
+            disk.hook = name -> failAtZero(untilFailure);
+            life.run(30);
+            if (life.rig.journal.failure() == null) {
+                continue;
+            }
+
+            // Each attempt gets one operation further.
+            CompletableFuture<Journal.Opened> reopened;
+            int attempts = 0;
+            List<CrashingDisk> afterCuts = new ArrayList<>();
+            do {
+                assertThat(disk.openFiles).isZero();
+                assertThat(attempts).isLessThan(1_000);
+                untilFailure[0] = attempts++;
+                disk.hook = name -> {
+                    if (untilFailure[0] == 0 && !name.equals("read")) {
+                        afterCuts.add(disk.afterPowerCut(cuts));
+                    }
+                    failAtZero(untilFailure);
+                };
+                reopened = life.rig.reopen();
+            } while (reopened.isCompletedExceptionally());
+            disk.hook = name -> {};
+            afterCuts.add(disk.afterPowerCut(cuts));
+
+            assertThat(disk.list(JournalRig.DIRECTORY)).allMatch(name -> name.matches("raft\\.log(\\.retired-.*)?"));
+            StoredReplica replica = reopened.join().replica();
+            long found = replica == null ? 0 : counter(replica.export());
+            assertThat(life.check(afterCuts.get(afterCuts.size() - 1))).isEqualTo(found);
+            for (CrashingDisk cut : afterCuts) {
+                life.check(cut);
+            }
+            life.rig.close();
+            assertThat(disk.openFiles).isZero();
+        }
+    }
+
+    private static void failAtZero(int[] countdown) throws IOException {
+        if (countdown[0]-- == 0) {
+            throw new IOException("No space left on device");
         }
     }
 

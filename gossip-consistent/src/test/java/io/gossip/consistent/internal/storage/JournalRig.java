@@ -46,6 +46,13 @@ final class JournalRig {
         journal = opened.journal();
     }
 
+    /** Reopens the journal after a failure, and runs all tasks. */
+    CompletableFuture<Journal.Opened> reopen() {
+        CompletableFuture<Journal.Opened> reopened = journal.reopen();
+        settle();
+        return reopened;
+    }
+
     StoredReplica replica() {
         return Objects.requireNonNull(opened.replica(), opened.damage());
     }

@@ -7,15 +7,15 @@ import static io.gossip.consistent.internal.storage.JournalRig.entry;
 import static io.gossip.consistent.internal.storage.JournalRig.set;
 import static io.gossip.consistent.internal.storage.JournalRig.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.microraft.RaftEndpoint;
-import io.microraft.MembershipChangeMode;
 import io.gossip.consistent.internal.message.LogPosition;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.consistent.internal.microraft.ReplicaStore;
 import io.gossip.transport.internal.environment.Disk;
 import io.gossip.transport.internal.environment.SystemDisk;
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftEndpoint;
 import io.microraft.model.log.LogEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JournalTest {
     private final CrashingDisk disk = new CrashingDisk();
@@ -110,6 +112,36 @@ class JournalTest {
 
         assertThat(journal.failure()).hasMessageContaining("deleted");
         assertThat(output).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft.log, deleted", "raft.log, older", "raft.log, damaged", "lock, deleted", "lock, older"})
+    void aJournalIsReopenedOnlyWithTheFilesThatItHad(String name, String change) throws IOException {
+        rig.close();
+        disk.put("lock", new byte[0]);
+        byte[] older = disk.bytes(name);
+        JournalRig second = new JournalRig(disk);
+        ReplicaStore resumed = second.journal.resume(second.replica());
+        resumed.termChanged(2, JournalRig.SELF);
+        second.settle();
+        disk.hook = operation -> {
+            throw new IOException("Input/output error");
+        };
+        resumed.termChanged(3, null);
+        second.settle();
+        disk.hook = operation -> {};
+
+        disk.rename(Path.of(name), Path.of("moved"));
+        if (!change.equals("deleted")) {
+            disk.put(name, change.equals("older") ? older : new byte[100]);
+        }
+        List<String> files = disk.list(DIRECTORY);
+        assertThatThrownBy(second.reopen()::join).hasCauseInstanceOf(LostLogException.class);
+        assertThat(disk.list(DIRECTORY)).isEqualTo(files);
+
+        disk.rename(Path.of("moved"), Path.of(name));
+        assertThat(Objects.requireNonNull(second.reopen().join().replica()).term())
+                .isEqualTo(new StoredRecord.Term(2, JournalRig.SELF));
     }
 
     @Test
