@@ -40,7 +40,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot use its consistent-data-dir and does not vote. Enlarge or repair the volume, keep its files, and restart the member."
+          summary: "{{ $labels.instance }} cannot use its consistent-data-dir and does not vote. Enlarge or repair the volume, and keep its files."
       - alert: GossipDiskSlow
         expr: gossip_consistent_flush_seconds > 0.1
         for: 5m
