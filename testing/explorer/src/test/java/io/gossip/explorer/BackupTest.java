@@ -128,6 +128,20 @@ class BackupTest {
     }
 
     @ClusterTest
+    void votersThatAWriteHasStoppedStillExportTheirData(TestCluster cluster) {
+        cluster.options().setBackupDownload(true);
+        List<TestMember> members = start(cluster);
+        cluster.await(data(members.get(0)).counter("invoices").addAndGet(7));
+        members.forEach(member -> member.disk().wipe());
+        cluster.awaitFailure(data(members.get(0)).counter("other").addAndGet(1));
+        cluster.runFor(ofSeconds(30));
+
+        assertThat(cluster.awaitFailure(storage(members.get(0)).download(false)))
+                .hasMessageContaining("--allow-stale");
+        assertThat(download(cluster, members.get(0), true)).contains("invoices");
+    }
+
+    @ClusterTest
     void aVoterThatResumesWithoutAQuorumExportsItsWholeLog(TestCluster cluster) {
         cluster.options().setBackupDownload(true);
         List<TestMember> members = start(cluster);
