@@ -5,6 +5,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.internal.lifecycle.ExitHandover;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -14,11 +15,13 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -51,7 +54,11 @@ final class DurableCluster {
     }
 
     static void run(Consumer<DurableCluster> body) {
-        Simulation.run(Long.getLong("gossip.seed", 1), simulation -> {
+        run(Long.getLong("gossip.seed", 1), body);
+    }
+
+    static void run(long seed, Consumer<DurableCluster> body) {
+        Simulation.run(seed, simulation -> {
             try {
                 body.accept(new DurableCluster(simulation));
                 assertThat(simulation.timeline().toString())
@@ -92,6 +99,14 @@ final class DurableCluster {
 
     void stop(int... numbers) {
         IntStream.of(numbers).forEach(host -> simulation.await(member(host).stop()));
+    }
+
+    /** Begins the handover of a process that exits; {@return completes when it may end} A simulated process has no shutdown hooks. */
+    CompletableFuture<Void> drain(int host) {
+        return NodeInternals.of(Objects.requireNonNull(member(host).node()))
+                .extension(ExitHandover.class)
+                .orElseThrow()
+                .run();
     }
 
     void powerOff(int... numbers) {

@@ -80,7 +80,7 @@ class ExitHandoverTest {
     @Test
     void aCloseBesideTheHookKeepsTheData() {
         Fleet.run(1, fleet -> {
-            fleet.options.setConsistentDataDir("/data");
+            fleet.options.setConsistentDataDir("/data").setKeepVote(false);
             List<Member> members = start(fleet, 3);
             for (Member member : members.subList(0, 2)) {
                 Future<?> closed = member.stop();

@@ -26,6 +26,9 @@ public record RaftGroupMembershipAnnouncement(int port, String text) {
      */
     public static final String SUPERSEDES_KEY = ReservedKeys.GROUP + "-supersedes";
 
+    /** The word in {@code gossip:can} of a member that stores every replica that it runs. */
+    public static final String DISK_CAPABILITY = "raft-disk";
+
     private static final int MAX_PORT = 65_535;
     private static final Pattern VALUE = Pattern.compile("([1-9][0-9]{0,4}) ([0-9a-z-]{0,40}(?: [a-z]{1,20})?)");
 

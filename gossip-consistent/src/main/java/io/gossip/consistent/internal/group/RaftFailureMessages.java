@@ -29,6 +29,9 @@ public final class RaftFailureMessages {
                     + " (ConsistentData.restart) at a surviving voter, which may lose the latest writes."
                     + " If no voter has kept its data, add --allow-empty and run it at any member that is not lite."
                     + " quorum-recovery=available automates that while more than half of expected-members are live";
+    public static final String KEPT_VOTES =
+            ". With keep-vote, a voter that stops still counts towards the quorum, so turn that setting off in a rolling update"
+                    + " of its own before you scale down or remove directories";
     public static final String SLOW_UNKNOWN_OUTCOME =
             "the Raft group is working, but did not confirm the operation in time. It may still be applied,"
                     + " so retry it only if it is idempotent. If this repeats, reduce the load";

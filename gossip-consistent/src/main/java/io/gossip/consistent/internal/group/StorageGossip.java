@@ -56,6 +56,19 @@ public interface StorageGossip {
         return false;
     }
 
+    /** {@return whether a member has {@code keep-vote}} A member that gossip does not know is taken to be like this one. */
+    default boolean keepsVote(String member) {
+        return false;
+    }
+
+    /** Announces that this member votes in a group that keeps its votes; null ends the announcement, but a stop does not. */
+    default void announceKept(@Nullable String group) {}
+
+    /** {@return a group that a listed member has {@linkplain #announceKept announced}, even if it has ended, or null} */
+    default @Nullable String keptGroup() {
+        return null;
+    }
+
     /** {@return the members that have {@linkplain #setWithdrawn withdrawn}} */
     default Set<String> withdrawn() {
         return Set.of();

@@ -22,6 +22,10 @@ final class Drain {
         return declinesVote;
     }
 
+    boolean hasGivenUp() {
+        return departure.state() == Departure.State.GAVE_UP;
+    }
+
     /** {@return whether the exit may go on} Must also be called afterwards, because a successor may still appear. */
     boolean step(Departure.Facts facts, long nowMillis) {
         declinesVote |= !facts.isReplica() || facts.hasSuccessor();
@@ -32,7 +36,8 @@ final class Drain {
                 facts.isAskingSeeds(),
                 facts.isGroupSilent(),
                 facts.hasSuccessor(),
-                facts.mayHaveQuorum());
+                facts.mayHaveQuorum(),
+                facts.kept());
         return !(departure.step(ofVote, nowMillis) instanceof Answer.Wait);
     }
 }

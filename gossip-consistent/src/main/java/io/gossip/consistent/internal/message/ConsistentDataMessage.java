@@ -109,4 +109,10 @@ public sealed interface ConsistentDataMessage {
 
     /** The response to a {@link ListRequest}. {@code report} is null if the sender is not a voter of that group. */
     record ListReply(long number, @Nullable VoterReport report) implements ConsistentDataMessage {}
+
+    /** Asks a voter how much of the log it has stored. Only sent to members that announce {@code keep-vote}. */
+    record FlushRequest(String group) implements ConsistentDataMessage {}
+
+    /** The response to a {@link FlushRequest}. The log up to {@code index} is committed, and on the sender's disk. */
+    record FlushReply(String group, long index) implements ConsistentDataMessage {}
 }

@@ -90,6 +90,13 @@ public final class ConsistentDataMessageCodec {
             if (report != null) {
                 ListingCodec.write(out, report);
             }
+        } else if (message instanceof ConsistentDataMessage.FlushRequest request) {
+            out.code(14);
+            out.text(request.group());
+        } else if (message instanceof ConsistentDataMessage.FlushReply reply) {
+            out.code(15);
+            out.text(reply.group());
+            out.number(reply.index());
         } else {
             throw new AssertionError("Unknown message: " + message);
         }
@@ -118,6 +125,8 @@ public final class ConsistentDataMessageCodec {
             case 11 -> new ConsistentDataMessage.Forwarded(in.text(), readClientMessage(in.code(), in));
             case 12 -> new ConsistentDataMessage.ListRequest(in.number(), in.text(), ListingCodec.readQuery(in));
             case 13 -> new ConsistentDataMessage.ListReply(in.number(), in.flag() ? ListingCodec.readReport(in) : null);
+            case 14 -> new ConsistentDataMessage.FlushRequest(in.text());
+            case 15 -> new ConsistentDataMessage.FlushReply(in.text(), in.number());
             default -> readClientMessage(code, in);
         };
         if (!in.isAtEnd()) {

@@ -22,11 +22,15 @@ import org.jspecify.annotations.Nullable;
 public final class MembershipChangeStarter {
     private static final long TRANSFER_MILLIS = 1_500;
 
+    /** No write is served during a transfer, so one that fails is repeated only after a pause. */
+    private static final long TRANSFER_INTERVAL_MILLIS = 4_000;
+
     private final RaftNode node;
     private final TimerScheduler timers;
     private final Runnable committed;
     private boolean isChanging;
     private int transferTerm = -1;
+    private int pausedTerm = -1;
 
     /** Creates an idle instance. {@code committed} is run after each change that succeeds. */
     public MembershipChangeStarter(RaftNode node, TimerScheduler timers, Runnable committed) {
@@ -57,15 +61,34 @@ public final class MembershipChangeStarter {
 
     /** Removes a member. {@code successor} is a voter that could lead, in case the member is this one. */
     public void remove(RaftEndpoint member, @Nullable RaftEndpoint successor) {
-        int term = node.getTerm().getTerm();
-        if (member.equals(node.getLocalEndpoint()) && successor != null && transferTerm != term) {
-            transferTerm = term;
-            isChanging = true;
-            timers.setTimer(TRANSFER_MILLIS, () -> isChanging = false);
-            node.transferLeadership(successor);
+        if (member.equals(node.getLocalEndpoint()) && successor != null && transferTerm != term()) {
+            transfer(successor);
         } else {
             change(member, MembershipChangeMode.REMOVE_MEMBER);
         }
+    }
+
+    /** {@return false if this leader has recently tried to pass its leadership on} */
+    public boolean mayPassLeadership() {
+        return pausedTerm != term();
+    }
+
+    /** Tries to make another voter the leader. This one stays a voter. */
+    public void passLeadership(RaftEndpoint successor) {
+        pausedTerm = term();
+        timers.setTimer(TRANSFER_INTERVAL_MILLIS, () -> pausedTerm = -1);
+        transfer(successor);
+    }
+
+    private void transfer(RaftEndpoint successor) {
+        transferTerm = term();
+        isChanging = true;
+        timers.setTimer(TRANSFER_MILLIS, () -> isChanging = false);
+        node.transferLeadership(successor);
+    }
+
+    private int term() {
+        return node.getTerm().getTerm();
     }
 
     private void change(RaftEndpoint member, MembershipChangeMode mode) {

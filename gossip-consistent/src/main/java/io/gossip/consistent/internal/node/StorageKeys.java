@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.group.StorageGossip;
 import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.VoterId;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,10 +27,15 @@ import org.jspecify.annotations.Nullable;
 /** Keeps {@link StorageGossip} in reserved keys, which earlier releases ignore. Confined to the node's context. */
 final class StorageKeys implements StorageGossip {
     /** The capability of a member that stores every replica that it runs. */
-    static final String CAPABILITY = "raft-disk";
+    static final String CAPABILITY = RaftGroupMembershipAnnouncement.DISK_CAPABILITY;
+
+    /** The capability of a member with {@code keep-vote}, whether it has a directory or not. */
+    static final String KEEP_CAPABILITY = "raft-keep";
 
     private static final int MAX_VOTERS = 8;
     private static final String WITHDRAWN = ReservedKeys.GROUP + "-withdrawn";
+    private static final String KEPT = ReservedKeys.GROUP + "-kept";
+    private static final Pattern GROUP_NAME = Pattern.compile("[0-9a-z-]{1,40}");
     private static final Pattern CLAIM_VALUE = Pattern.compile("(?s)(\\S{1,40}) (\\d{1,18}) (.+)");
     private static final Pattern FOUND_VALUE = Pattern.compile("(?s)(\\S{1,40}) (\\d{1,18}) (\\d{1,18}) (.*)");
 
@@ -69,6 +76,7 @@ final class StorageKeys implements StorageGossip {
     private final Set<String> withdrawn = new HashSet<>();
     private final Map<String, LogPosition> committed = new HashMap<>();
     private @Nullable Claim own;
+    private @Nullable String kept;
 
     StorageKeys(MemberTable members, BiConsumer<String, Optional<String>> writer) {
         this.members = members;
@@ -148,11 +156,37 @@ final class StorageKeys implements StorageGossip {
 
     @Override
     public boolean isDurable(String name) {
+        return announces(name, CAPABILITY);
+    }
+
+    @Override
+    public boolean keepsVote(String name) {
+        return announces(name, KEEP_CAPABILITY);
+    }
+
+    @Override
+    public void announceKept(@Nullable String group) {
+        if (!Objects.equals(group, kept)) {
+            kept = group;
+            writer.accept(KEPT, Optional.ofNullable(group));
+        }
+    }
+
+    @Override
+    public @Nullable String keptGroup() {
+        return members.members().stream()
+                .flatMap(member -> match(GROUP_NAME, member.announced(KEPT)).stream())
+                .map(Matcher::group)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private boolean announces(String name, String capability) {
         Member member = members.named(name);
         boolean isKnown =
                 member != null && member.announced(Capabilities.KEY).contains(GossipRaftMemberTracker.CAPABILITY);
         Member judged = member != null && (isKnown || member.announces(ReservedKeys.GROUP)) ? member : members.self();
-        return judged.announced(Capabilities.KEY).contains(CAPABILITY);
+        return judged.announced(Capabilities.KEY).contains(capability);
     }
 
     @Override

@@ -32,6 +32,22 @@ class DepartureTest {
             replica quorum alone seeds,                0, ASKING_SEEDS,    Wait
             replica quorum alone session,              0, CLOSING_SESSION, Wait
             replica quorum alone,                      0, RELEASED,        Proceed
+            # With keep-vote, a voter waits only for a durable replacement.
+            kept replica successor quorum staying led flushed spare,     0, HANDING_OVER,       Wait
+            kept replica successor quorum staying led flushed spare, 25001, RELEASED,           Proceed
+            kept replica successor quorum staying led flushed,           0, RELEASED,           Proceed
+            kept replica successor quorum staying led flushed session,   0, CLOSING_SESSION,    Wait
+            # The voters that stay get the leadership and all writes, also after a silence.
+            kept replica successor quorum staying flushed,               0, PASSING_LEADERSHIP, Wait
+            kept replica successor quorum staying silent alone,      25000, PASSING_LEADERSHIP, Wait
+            kept replica successor quorum staying led,               25000, AWAITING_FLUSH,     Wait
+            kept replica successor quorum staying led,               25001, GAVE_UP,            Fail
+            kept replica successor quorum staying led spare,         25001, GAVE_UP,            Fail
+            # All voters stop, beside a member without a directory or not.
+            kept replica successor quorum,                               0, RELEASED,           Proceed
+            kept replica quorum session,                                 0, CLOSING_SESSION,    Wait
+            kept replica quorum session silent,                          0, GAVE_UP,            Fail
+            kept replica successor session spare,                        0, RELEASED,           Proceed
             """)
     void decides(String facts, long waitedMillis, Departure.State state, String expected) {
         Departure departure = new Departure(START_MILLIS, false);
@@ -44,7 +60,14 @@ class DepartureTest {
                         facts.contains("seeds"),
                         facts.contains("silent"),
                         facts.contains("successor"),
-                        facts.contains("quorum")),
+                        facts.contains("quorum"),
+                        facts.contains("kept")
+                                ? new Departure.Kept(
+                                        facts.contains("spare"),
+                                        facts.contains("staying"),
+                                        facts.contains("led"),
+                                        facts.contains("flushed"))
+                                : null),
                 START_MILLIS + waitedMillis);
 
         assertThat(departure.state()).isEqualTo(state);

@@ -126,6 +126,8 @@ final class GoldenMessages {
             add("list/request-" + kind, new ListRequest(6, GROUP, new ListingQuery(kind, "p", "pa", 300)));
         }
         add("list/first-page", new ListRequest(6, GROUP, ListingQuery.SUMMARY));
+        add("flush/request", new ConsistentDataMessage.FlushRequest(GROUP));
+        add("flush/reply", new ConsistentDataMessage.FlushReply(GROUP, 300));
         add("list/not-a-voter", new ListReply(6, null));
         List<VoterReport.Replica> replicas = List.of(new VoterReport.Replica("b", true, VoterReport.UNKNOWN, 20));
         Listing listing = new Listing(1, 2, 3, 4, List.of(new Listing.Row("lock", "c", 5, 300)), true);

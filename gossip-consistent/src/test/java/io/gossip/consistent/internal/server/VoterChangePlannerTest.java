@@ -10,8 +10,14 @@ import io.gossip.consistent.internal.server.VoterChangePlanner.ReplicaStatus;
 import io.gossip.consistent.internal.server.VoterChangePlanner.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VoterChangePlannerTest {
     private static final VoterId A = new VoterId("a", 0);
@@ -35,10 +41,60 @@ class VoterChangePlannerTest {
     }
 
     private Change next(Set<String> staying, Set<String> gone, Set<String> leaving) {
+        return planner()
+                .next(group, new VoterChangePlanner.Members(staying, staying, Set.of(), gone, leaving, false), 8);
+    }
+
+    private static VoterChangePlanner planner() {
         VoterSpreadScorer placement =
                 new VoterSpreadScorer(member -> new ObservedRaftMemberAttributes("", member, true, false, true, null));
-        return new VoterChangePlanner(A, 3, placement)
-                .next(group, new VoterChangePlanner.Members(staying, staying, Set.of(), gone, leaving), 8);
+        return new VoterChangePlanner(A, 3, placement);
+    }
+
+    /** Each letter is a durable member, and a leads. A lost voter runs, but lacks entries that it has acknowledged. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # voters, staying, leaving, gone, lost, may pass the leadership, expected
+            abc,  ac,  b,  -, -, true,  NOTHING,
+            abc,  a,   bc, -, -, true,  NOTHING,
+            abc,  a,   b,  c, -, true,  NOTHING,
+            abc,  acd, b,  -, -, true,  ADD_LEARNER,     d
+            abcd, acd, b,  -, -, true,  REMOVE,          b
+            abcd, ad,  b,  c, -, true,  REMOVE,          c
+            abc,  abc, -,  -, c, true,  REMOVE,          c
+            abc,  bc,  a,  -, -, true,  PASS_LEADERSHIP, b
+            abc,  cd,  ab, -, -, true,  PASS_LEADERSHIP, c
+            abc,  bc,  a,  -, -, false, NOTHING,
+            abc,  -,   ab, c, -, true,  NOTHING,
+            """)
+    void aGroupThatKeepsItsVotesShrinksOnlyForALostLog(
+            String voters,
+            String staying,
+            String leaving,
+            String gone,
+            String lost,
+            boolean mayPass,
+            Step step,
+            @Nullable String member) {
+        group.clear();
+        for (String voter : new TreeSet<>(letters(voters))) {
+            long silentMillis = voter.equals(lost) ? Long.MAX_VALUE : voter.equals(gone) ? 30_000 : 0;
+            group.add(new ReplicaStatus(new VoterId(voter, 0), true, silentMillis, true, voter, true));
+        }
+        var members = new VoterChangePlanner.Members(
+                letters(staying), letters(staying), Set.of(), letters(gone), letters(leaving), true);
+
+        Change change = planner().nextKeeping(group, members, 8, mayPass);
+
+        assertThat(change.step()).isEqualTo(step);
+        assertThat(Optional.ofNullable(change.voter()).map(VoterId::member)).isEqualTo(Optional.ofNullable(member));
+    }
+
+    private static Set<String> letters(String word) {
+        return word.chars()
+                .filter(Character::isLetter)
+                .mapToObj(Character::toString)
+                .collect(Collectors.toSet());
     }
 
     @Test
