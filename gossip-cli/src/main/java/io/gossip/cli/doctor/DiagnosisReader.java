@@ -118,6 +118,7 @@ public final class DiagnosisReader {
                 reader.members(Map.of("state", "all")),
                 reader.verificationFailures(),
                 Map.of(),
+                Map.of(),
                 data);
     }
 

@@ -96,6 +96,7 @@ final class DiagnosticCheckRunnerTest {
                 evidence.members(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 Facts.Data.NONE);
         List<Finding> all = new ArrayList<>(
                 Diagnosis.of(List.of(), Optional.of(facts), "http://one").findings());

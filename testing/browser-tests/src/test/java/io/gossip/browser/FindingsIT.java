@@ -6,6 +6,7 @@ import static io.gossip.browser.ScriptedNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.common.internal.keys.Setup;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
@@ -130,18 +131,19 @@ class FindingsIT {
                 .toList();
     }
 
-    /** Two live members share a node id, all share an address, and ten providers of a service are dead. */
+    /** Two live members share a node id, all share an address, only one has a directory, and ten providers of a service are dead. */
     private static ClusterSnapshot troubledMembers(NodeStatus real, int httpPort, String seeds) {
         NodeIdentity self = real.self();
         List<MemberSnapshot> members = new ArrayList<>();
-        Map<String, String> own = new HashMap<>(dataKeys("1", seeds));
+        Map<String, String> own = new HashMap<>(dataKeys("1", seeds, httpPort));
         own.put(ReservedKeys.HTTP, "127.0.0.1:" + httpPort);
+        own.put(ReservedKeys.CAN, own.get(ReservedKeys.CAN) + "," + RaftGroupMembershipAnnouncement.DISK_CAPABILITY);
         members.add(member(self, MemberState.LIVE, own));
         for (int generation = 1; generation <= 2; generation++) {
             members.add(member(
                     new NodeIdentity("twin", generation, self.gossipAddress()),
                     MemberState.LIVE,
-                    dataKeys("3", seeds)));
+                    dataKeys("3", seeds, httpPort)));
         }
         String service = JsonObject.of("type", "jobs", "sharded", false, "shard", 0, "host", "worker:80")
                 .encode();
@@ -154,10 +156,12 @@ class FindingsIT {
         return new ClusterSnapshot(real.clusterId(), self, members, List.of());
     }
 
-    private static Map<String, String> dataKeys(String expectedMembers, String seeds) {
+    private static Map<String, String> dataKeys(String expectedMembers, String seeds, int openPort) {
         return Map.of(
                 ReservedKeys.CAN,
                 EventBusReservedKeys.LITE_CAPABILITY,
+                ReservedKeys.GROUP,
+                new RaftGroupMembershipAnnouncement(openPort, "g").write(),
                 Setup.KEY,
                 new Setup(Setup.NONE, expectedMembers, seeds, "members").write());
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.common.internal.keys.Setup;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
@@ -175,6 +176,7 @@ public final class FindingsResource {
                         .toList(),
                 unverified,
                 setups(),
+                directories(),
                 data);
     }
 
@@ -189,6 +191,18 @@ public final class FindingsResource {
         VertxLocalMemberRegistry.node(vertx, addresses)
                 .ifPresent(node -> setups.put(node.self(), Setup.of(node.options())));
         return setups;
+    }
+
+    /** A member announces its capabilities before its group, and a lite member has another key for that. */
+    private Map<NodeIdentity, Boolean> directories() {
+        Map<NodeIdentity, Boolean> directories = new HashMap<>();
+        cluster.current().members().stream()
+                .filter(member -> member.value(ReservedKeys.GROUP).isPresent())
+                .forEach(member -> directories.put(
+                        member.identity(),
+                        List.of(member.value(ReservedKeys.CAN).orElse("").split(",", -1))
+                                .contains(RaftGroupMembershipAnnouncement.DISK_CAPABILITY)));
+        return directories;
     }
 
     private static Facts.Health health(NodeStatus status) {

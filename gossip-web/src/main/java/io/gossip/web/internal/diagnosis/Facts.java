@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param members its member list, including itself
  * @param verificationFailures the reasons that members' state failed signature verification, by node id
  * @param setups the settings of the members, where they are known
+ * @param directories whether each member that can vote in the Raft group has a {@code consistent-data-dir}, where that is known
  */
 public record Facts(
         NodeIdentity self,
@@ -30,6 +31,7 @@ public record Facts(
         List<ListedMember> members,
         Map<String, String> verificationFailures,
         Map<NodeIdentity, Setup> setups,
+        Map<NodeIdentity, Boolean> directories,
         Data data) {
     /**
      * The state of the shared data.

@@ -3,6 +3,7 @@ package io.gossip.web.internal.diagnosis;
 
 import io.gossip.common.internal.keys.Setup;
 import io.gossip.common.internal.status.Explanation;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.web.internal.diagnosis.Finding.Level;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The rules about settings that work today, but may do harm at a fault. Their findings are notes, so the member stays healthy. */
 final class SetupRules {
@@ -24,6 +26,7 @@ final class SetupRules {
         }
         disagreement(facts, "defaults", Setup::defaults).ifPresent(notes::add);
         disagreement(facts, "expected-members", Setup::expectedMembers).ifPresent(notes::add);
+        missingDirectories(facts).ifPresent(notes::add);
         return notes;
     }
 
@@ -59,6 +62,26 @@ final class SetupRules {
                                     + ", so a rolling update can lose data if the new members reach no old one",
                             "set start-hold=seeds, unless the name lists only ready members. docs/operations/start-hold.md gives the cost"));
         }
+    }
+
+    private static Optional<Finding> missingDirectories(Facts facts) {
+        Map<Boolean, List<String>> byDirectory = facts.live()
+                .map(Facts.ListedMember::identity)
+                .filter(facts.directories()::containsKey)
+                .collect(Collectors.partitioningBy(
+                        member -> facts.directories().getOrDefault(member, false),
+                        Collectors.mapping(NodeIdentity::nodeId, Collectors.toList())));
+        if (byDirectory.containsValue(List.of())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                "directory_missing",
+                Level.NOTE,
+                "some data members have a consistent-data-dir, but these have none, so they cannot be durable voters: "
+                        + Finding.abbreviate(byDirectory.getOrDefault(false, List.of())),
+                "set lite-member on workers, and consistent-data-dir on all other members. This is normal while a rolling"
+                        + " update adds or removes the directories. Before you remove them, turn keep-vote off in a"
+                        + " rolling update of its own"));
     }
 
     private static Optional<Finding> disagreement(Facts facts, String setting, Function<Setup, String> value) {

@@ -35,6 +35,7 @@ class DiagnosisTest {
     private final List<SingletonStatus> singletons = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private final Map<NodeIdentity, Setup> setups = new HashMap<>();
+    private final Map<NodeIdentity, Boolean> directories = new HashMap<>();
 
     private static ListedMember member(int i, String state) {
         return member(i, 1, state);
@@ -60,6 +61,7 @@ class DiagnosisTest {
                 members,
                 Map.of(),
                 setups,
+                directories,
                 data);
         return Diagnosis.of(problems, Optional.of(facts), "http://worker").findings();
     }
@@ -115,6 +117,23 @@ class DiagnosisTest {
                 .containsExactly(
                         "the data members disagree on defaults: 0.6 (m0), none (m1)",
                         "the data members disagree on expected-members: 3 (m0), 5 (m1)");
+    }
+
+    @Test
+    void notesALiveDataMemberWithoutADirectoryOnlyBesideADurableOne() {
+        members.set(2, member(2, "left"));
+        directories.put(members.get(1).identity(), false);
+        directories.put(members.get(2).identity(), true);
+        assertThat(findings(Facts.Data.NONE)).isEmpty();
+
+        directories.put(members.get(0).identity(), true);
+        assertThat(findings(Facts.Data.NONE)).singleElement().satisfies(note -> {
+            assertThat(note.level()).isEqualTo(Finding.Level.NOTE);
+            assertThat(note.text()).endsWith(": m1");
+        });
+
+        directories.put(members.get(1).identity(), true);
+        assertThat(findings(Facts.Data.NONE)).isEmpty();
     }
 
     @Test
