@@ -25,6 +25,7 @@ import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,10 +69,7 @@ class DeadBusConnectionIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aDeadConnectionIsReplacedWhetherIdleOrBusy(boolean hasSecret, @TempDir Path directory) throws IOException {
-        if (hasSecret) {
-            options.setSecretFile(Files.writeString(directory.resolve("secret"), "0123456789abcdef0123456789abcdef")
-                    .toString());
-        }
+        useSecret(hasSecret, directory);
         List<Throwable> unhandled = new CopyOnWriteArrayList<>();
         Vertx sender = start().exceptionHandler(unhandled::add);
         Vertx consumer = start();
@@ -96,6 +95,51 @@ class DeadBusConnectionIT {
         sender.close().await();
         assertThat(stuck.failed()).isTrue();
         assertThat(unhandled).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aConnectionThatDiedWhileItsEventLoopWasBlockedLosesNoLaterMessage(boolean hasSecret, @TempDir Path directory)
+            throws IOException {
+        useSecret(hasSecret, directory);
+        bus.setClusterPingInterval(2_000);
+        List<Throwable> unhandled = new CopyOnWriteArrayList<>();
+        Vertx sender = start().exceptionHandler(unhandled::add);
+        Vertx consumer = start();
+        putBehindRelay(GossipClusterManager.of(consumer));
+        List<Object> received = new CopyOnWriteArrayList<>();
+        consumer.eventBus()
+                .consumer("work", message -> {
+                    received.add(message.body());
+                    message.reply("!");
+                })
+                .completion()
+                .await();
+
+        sender.deployVerticle(context -> sender.eventBus().request("work", 1).compose(reply -> {
+                    relayed.forEach(NetSocket::pause);
+                    block(Duration.ofMillis(2_800));
+                    sender.eventBus().send("work", 2);
+                    return sender.eventBus().request("work", 3);
+                }))
+                .await();
+
+        assertThat(received).containsExactly(1, 2, 3);
+        assertThat(unhandled).isEmpty();
+    }
+
+    private static void block(Duration time) {
+        long endNanos = System.nanoTime() + time.toNanos();
+        while (endNanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(endNanos - System.nanoTime());
+        }
+    }
+
+    private void useSecret(boolean hasSecret, Path directory) throws IOException {
+        if (hasSecret) {
+            options.setSecretFile(Files.writeString(directory.resolve("secret"), "0123456789abcdef0123456789abcdef")
+                    .toString());
+        }
     }
 
     @Test
