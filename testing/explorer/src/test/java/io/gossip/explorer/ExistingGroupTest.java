@@ -3,6 +3,9 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.gossip.transport.GossipNodeOptions;
 import io.gossip.consistent.ConsistentData;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -11,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Members with {@code existing-group}. One that uses another directory is like one whose volume is not mounted. */
+/** Members that must not bootstrap, because a group exists. One that uses another directory is like one whose volume is not mounted. */
 class ExistingGroupTest {
     private static void restartWithoutVolumes(DurableCluster cluster) {
         cluster.powerOff(0, 1, 2);
@@ -44,6 +47,32 @@ class ExistingGroupTest {
             cluster.start(0, 1);
 
             assertThat(cluster.counter(2)).isEqualTo(5);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hearingOfEndedVotersForbidsABootstrapOnlyIfTheyKeepTheirVotes(boolean keepsVote) {
+        DurableCluster.run(cluster -> {
+            cluster.options.setKeepVote(keepsVote).setBootstrapTimeout(Duration.ofSeconds(5));
+            cluster.form(3);
+            cluster.host(5).start(new GossipNodeOptions().addSeedNode("members.test:7280")); // it only relays gossip
+            cluster.sleep(3);
+            cluster.options.addSeedNode(cluster.host(5).address() + ":7280");
+
+            cluster.powerOff(0, 1, 2);
+            cluster.options.setConsistentDataDir("/empty");
+            cluster.start(0, 1, 2);
+            cluster.sleep(15);
+
+            if (keepsVote) {
+                assertThat(cluster.status(0).group()).isNull();
+                assertThat(cluster.status(0).trouble()).contains("keep-vote");
+                cluster.stop(0, 1);
+                cluster.options.setConsistentDataDir(DurableCluster.DIRECTORY);
+                cluster.start(0, 1);
+            }
+            assertThat(cluster.counter(2)).isEqualTo(keepsVote ? 5 : 0);
         });
     }
 

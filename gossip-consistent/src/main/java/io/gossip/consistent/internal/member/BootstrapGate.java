@@ -4,6 +4,7 @@ package io.gossip.consistent.internal.member;
 import static io.gossip.consistent.internal.group.BootstrapTiming.DISCOVERY_MILLIS;
 import static io.gossip.consistent.internal.group.BootstrapTiming.FOUND_MILLIS;
 
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.consistent.internal.group.GroupSigns;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * distinguish a first start from a network partition. So the answer is:
  *
  * <ul>
- *   <li>{@link Answer.Fail} if this member's disk may hide a group, or {@code existing-group} says that there is one. No timeout changes that.
+ *   <li>{@link Answer.Fail} if this member's disk may hide a group, if {@code existing-group} says that there is one, or if it has
+ *       heard of one whose voters keep their votes, and so outlives their processes. No timeout changes that.
  *   <li>{@link Answer.Wait} while there are signs of a group that it cannot reach. A seed list may also name hosts that no longer
  *       exist, so the wait ends at {@code bootstrap-timeout}, but not while {@code start-hold} holds the member.
  *   <li>{@link Answer.Proceed} otherwise. The member then accepts proposals, and {@link #mayPropose} tells when it makes its own.
@@ -48,15 +50,19 @@ final class BootstrapGate {
      * What the gate decides on.
      *
      * @param diskFault what is wrong with this member's {@code consistent-data-dir}, or null
+     * @param keptGroup a group whose voters keep their votes, according to a member that may have ended, or null
      * @param isStartHeld whether this member's cluster manager has not been ready yet
      * @param members the number of live members that can vote
      */
-    record Facts(@Nullable String diskFault, boolean isStartHeld, int members, GroupSigns signs) {}
+    record Facts(@Nullable String diskFault, @Nullable String keptGroup, boolean isStartHeld, int members, GroupSigns signs) {}
 
     private final RaftMemberSettings settings;
 
     /** Since when each seed node has been both live and listed. Before that, no running member could find it either. */
     private final Map<String, Long> listedSinceMillis = new HashMap<>();
+
+    /** Gossip forgets the voters that have ended, but their directories last. */
+    private @Nullable String keptGroup;
 
     private int lowerPorts;
     private long turnsSinceMillis;
@@ -67,6 +73,7 @@ final class BootstrapGate {
 
     /** Notes which waits begin now; {@return the {@link #answer}} Must be called at each tick. */
     Answer step(Facts facts, long nowMillis) {
+        keptGroup = keptGroup(facts);
         GroupSigns.Seeds seeds = facts.signs.seeds();
         List<String> live = seeds == null ? List.of() : seeds.live();
         listedSinceMillis.keySet().retainAll(live);
@@ -86,6 +93,10 @@ final class BootstrapGate {
         if (facts.signs.isDeclared()) {
             return new Answer.Fail(
                     refusal("existing-group is set") + ". For the first start of a cluster, remove existing-group");
+        }
+        String kept = keptGroup(facts);
+        if (kept != null) {
+            return new Answer.Fail(refusal("voters with keep-vote have stored the group " + Explanation.name(kept)));
         }
         boolean isPatient = nowMillis < settings.bootstrapTimeoutMillis() || facts.isStartHeld;
         String doubt = isPatient ? doubt(facts.signs, nowMillis) : null;
@@ -128,6 +139,10 @@ final class BootstrapGate {
             return "the seed nodes have just started, and running members may not have found them yet";
         }
         return seeds.silent().isEmpty() ? null : "the seed nodes " + seeds.silent() + " do not respond";
+    }
+
+    private @Nullable String keptGroup(Facts facts) {
+        return facts.keptGroup == null ? keptGroup : facts.keptGroup;
     }
 
     private static String refusal(String cause) {

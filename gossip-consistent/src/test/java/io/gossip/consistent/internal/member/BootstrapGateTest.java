@@ -48,6 +48,7 @@ class BootstrapGateTest {
                 words.contains("unchecked") ? null : seeds);
         return new BootstrapGate.Facts(
                 words.contains("disk") ? "a damaged log" : null,
+                words.contains("kept") ? "0-group" : null,
                 words.contains("held"),
                 words.contains("two") ? 2 : 3,
                 signs);
@@ -92,6 +93,7 @@ class BootstrapGateTest {
             3, announced held,             -1,    -1
             3, disk,                       -1,    -1
             3, existing live neighbor,     -1,    -1
+            3, kept live neighbor,         -1,    -1
             1, unchecked,                   0,  1000
             1, unchecked ephemeral,         0,     0
             1, announced,                   0,  4000
@@ -100,6 +102,7 @@ class BootstrapGateTest {
             1, lower1 lower2,               0, 20000
             1, disk,                       -1,    -1
             1, existing ephemeral,         -1,    -1
+            1, kept ephemeral,             -1,    -1
             """)
     void opensAtTheTimeThatTheFactsAllow(int expected, String facts, long acceptsAt, long proposesAt) {
         gate = gate(expected);
@@ -108,6 +111,13 @@ class BootstrapGateTest {
         gate = gate(expected);
         now = 0;
         assertThat(proposes(facts)).isEqualTo(proposesAt);
+    }
+
+    @Test
+    void staysClosedWhenGossipForgetsVotersThatKeepTheirVotes() {
+        gate.step(facts("kept"), 0);
+
+        assertThat(accepts("live neighbor")).isEqualTo(-1);
     }
 
     @Test
