@@ -3,16 +3,16 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.gossip.transport.GossipNodeOptions;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that must not bootstrap, because a group exists. One that uses another directory is like one whose volume is not mounted. */
 class ExistingGroupTest {

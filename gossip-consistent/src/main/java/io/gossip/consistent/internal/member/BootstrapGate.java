@@ -4,8 +4,8 @@ package io.gossip.consistent.internal.member;
 import static io.gossip.consistent.internal.group.BootstrapTiming.DISCOVERY_MILLIS;
 import static io.gossip.consistent.internal.group.BootstrapTiming.FOUND_MILLIS;
 
-import io.gossip.common.internal.status.Explanation;
 import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.consistent.internal.group.GroupSigns;
 import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
@@ -54,7 +54,12 @@ final class BootstrapGate {
      * @param isStartHeld whether this member's cluster manager has not been ready yet
      * @param members the number of live members that can vote
      */
-    record Facts(@Nullable String diskFault, @Nullable String keptGroup, boolean isStartHeld, int members, GroupSigns signs) {}
+    record Facts(
+            @Nullable String diskFault,
+            @Nullable String keptGroup,
+            boolean isStartHeld,
+            int members,
+            GroupSigns signs) {}
 
     private final RaftMemberSettings settings;
 

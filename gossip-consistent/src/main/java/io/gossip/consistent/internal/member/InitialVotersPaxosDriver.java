@@ -59,7 +59,11 @@ final class InitialVotersPaxosDriver {
 
     private BootstrapGate.Facts facts() {
         return new BootstrapGate.Facts(
-                diskFault.get(), environment.storage().keptGroup(), environment.isStartHeld(), liveMembers, environment.groupSigns());
+                diskFault.get(),
+                environment.storage().keptGroup(),
+                environment.isStartHeld(),
+                liveMembers,
+                environment.groupSigns());
     }
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS} while this member has no group. {@code members} are those that can vote. */
