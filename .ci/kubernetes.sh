@@ -28,6 +28,7 @@ prepare_kubernetes() {
 
 start_servers() {
   local etcd=http://127.0.0.1:$((PORT + 1)) etcd_peer=http://127.0.0.1:$((PORT + 2)) api=https://127.0.0.1:$PORT token
+  rm -rf "$WORK/etcd" # Each part has a cluster of its own.
   token=$(openssl rand -hex 16)
   printf '%s,admin,1,system:masters\n' "$token" >"$WORK/tokens.csv"
   openssl genrsa -out "$WORK/accounts.key" 2048 2>/dev/null

@@ -16,12 +16,17 @@ prepare_image() {
     mv "$WORK/debian.tar" "$debian"
   fi
   cp "$debian" "$WORK/base.tar"
+  prepare_jars
+  ln -s "$HOME/.m2/repository" "$WORK/repository"
+}
+
+prepare_jars() {
+  [[ ! -e $WORK/shop.jar ]] || return 0
   if [[ -z ${SHOP_JAR:-} ]]; then
     mvn -B -ntp -q -Dmaven.test.skip=true -pl gossip-cli -am package # Fills the repository for the build in the container.
     .ci/outside example "$WORK/outside" launcher
   fi
   install -m 644 "${SHOP_JAR:-$WORK/outside/launcher/target/shop.jar}" "$WORK/shop.jar"
-  ln -s "$HOME/.m2/repository" "$WORK/repository"
 }
 
 # With cgroup v1, a relative parent nests the containers in the caller's cgroup, whose limits therefore still apply.

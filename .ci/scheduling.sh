@@ -17,10 +17,10 @@ start_controllers() {
   local name options=(--kubeconfig "$KUBECONFIG" --secure-port 0 --leader-elect=false)
   launch scheduler local kube-scheduler "${options[@]}"
   launch controllers local kube-controller-manager "${options[@]}" --flex-volume-plugin-dir "$WORK/flex" \
-    --controllers statefulset,persistentvolume-binder,disruption
+    --controllers statefulset,deployment,replicaset,job,persistentvolume-binder,disruption
   for name in worker-{1..3}; do add_node "$name"; done
   add_node control '{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}'
-  printf -- '---\n{apiVersion: v1, kind: PersistentVolume, metadata: {name: %s}, spec: {capacity: {storage: 1Gi},
+  printf -- '---\n{apiVersion: v1, kind: PersistentVolume, metadata: {name: %s}, spec: {capacity: {storage: 10Gi},
     accessModes: [ReadWriteOnce], hostPath: {path: /unused}}}\n' volume-{1..5} | kubectl create -f - >/dev/null
 }
 

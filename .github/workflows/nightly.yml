@@ -296,7 +296,7 @@ jobs:
         if: matrix.name == 'containers'
         timeout-minutes: 5
         run: |
-          sudo apt-get -qq -y install --no-install-recommends podman runc netavark aardvark-dns iptables debootstrap debian-archive-keyring
+          sudo apt-get -qq -y install --no-install-recommends podman runc netavark aardvark-dns iptables debootstrap debian-archive-keyring bubblewrap
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
 
