@@ -29,9 +29,9 @@ public enum Checker {
     LATENCY,
     /** No start, stop or operation fails at a member that reaches the members that it needs. */
     AVAILABILITY,
-    /** A graceful stop keeps the quorum, and so does one crash after a completed start. */
+    /** A graceful stop keeps the quorum, and so does one crash after a completed start. With {@code keep-vote}, three durable voters never become fewer. */
     QUORUM,
-    /** There is one Raft group, or a successor with all its data. */
+    /** There is one Raft group, or a successor with all its data. An older copy of an only voter does not lead beside a later voter. */
     SUCCESSION,
     /** After the faults have ended, everything works again within a bound. */
     RECOVERY,
@@ -58,6 +58,8 @@ public enum Checker {
 
     // The remaining rules are the invariants of the protocols.
 
+    /** A bootstrap keeps the rules of Paxos, and starts only voters that a majority of the expected members has accepted. */
+    BOOTSTRAP,
     /** A term has at most one leader, and a majority of its voters has voted for it. */
     ELECTION_SAFETY,
     /** A voter votes for one candidate in a term, also across restarts. */
@@ -127,7 +129,8 @@ public enum Checker {
             case HEALTH_DOWN -> HealthRules.checkAlarms(history, exemptions);
             case HEALTH_UP -> HealthRules.checkPasses(history, exemptions);
             case EXCEPTIONS -> checkExceptions(history);
-            case ELECTION_SAFETY,
+            case BOOTSTRAP,
+                    ELECTION_SAFETY,
                     ONE_VOTE,
                     LEADER_APPEND_ONLY,
                     LOG_MATCHING,

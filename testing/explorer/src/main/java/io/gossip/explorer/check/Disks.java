@@ -12,6 +12,8 @@ final class Disks {
     /** The time in which a member stores the name of its group, also on the slowest disk. */
     private static final long STORE_MILLIS = 3_000;
 
+    static final int KEPT_VOTERS = 3;
+
     private final History history;
 
     Disks(History history) {
@@ -24,8 +26,11 @@ final class Disks {
         if (!hasAcknowledged(group)) {
             return Reason.NOTHING_ACKNOWLEDGED;
         }
-        return Reason.DISKS_LOST.when(
-                !group.votersAt(History.NEVER).haveMajority(voter -> voter.lostDisk == History.NEVER));
+        if (group.hasDiverged) {
+            return Reason.OLDER_COPY;
+        }
+        return Reason.DISKS_LOST.when(!group.votersAt(History.NEVER)
+                .haveMajority(voter -> voter.lostDisk == History.NEVER && !voter.isOutdated));
     }
 
     private boolean hasAcknowledged(Group group) {
@@ -34,6 +39,17 @@ final class Disks {
                         .anyMatch(operation -> operation.kind.isConsistent()
                                 && operation.hasSucceeded()
                                 && group.equals(operation.life.groupAt(operation.returned)));
+    }
+
+    /** {@return whether {@code keep-vote} kept a group from shrinking at a time} Only a voter whose files are lost may be removed without a successor. */
+    boolean keepsVotes(Group.Voters voters, double time) {
+        return history.hasDisks
+                && voters.committed().size() >= KEPT_VOTERS
+                && history.dataLives().stream()
+                        .filter(life -> life.started <= time)
+                        .allMatch(life -> life.options.isKeepVote()
+                                && life.lostDisk > time
+                                && !history.hasBrokenDisk(life, time));
     }
 
     /** {@return whether the directory of one of a group's first voters must have named an earlier group} */

@@ -44,9 +44,9 @@ public final class Exemptions {
         LEADER_IMPAIRED,
         /** Voters crashed before other members could take their places. */
         VOTERS_CRASHED,
-        /** The directories of half of the last voters were wiped or corrupted. */
+        /** The directories of half of the last voters were wiped, corrupted or replaced with older copies. */
         DISKS_LOST,
-        /** A replica took part in Raft after it had resumed from files that lacked what it had promised. */
+        /** A replica took part in Raft after it had resumed from files that lacked what it had promised. This excuses harm to users only if a property of Raft was violated. */
         OLDER_COPY,
         /** The member's disk was full or failing during its start. */
         DISK_BROKEN,

@@ -25,6 +25,14 @@ final class GroupRules {
                     .filter(Life::isLite)
                     .distinct()
                     .forEach(voter -> verdict.check(false, () -> "The lite member " + voter + " voted in " + group));
+            group.voters.forEach((time, voters) -> {
+                if (exemptions.groups.disks.keepsVotes(group.votersAt(Math.nextDown(time)), time)) {
+                    verdict.check(
+                            voters.committed().size() >= Disks.KEPT_VOTERS,
+                            () -> "Despite keep-vote, " + group + " shrank to " + voters.committed() + " at "
+                                    + History.format(time));
+                }
+            });
         }
         for (Life life : history.lives) {
             Group group = life.groupAt(life.ended);
@@ -76,6 +84,17 @@ final class GroupRules {
                     isRight ? null : exemptions.groups.forBirth(group),
                     () -> "Nothing allowed " + group + " after " + earlier);
             earlier.add(group);
+        }
+        for (Life life : history.lives) {
+            if (life.ledAlone != History.NEVER) {
+                Life witness = exemptions.groups.witness(life);
+                verdict.judge(
+                        false,
+                        Harm.SECOND_GROUP,
+                        Reason.OLDER_COPY.when(witness == null),
+                        () -> life + " led alone from an older copy at " + History.format(life.ledAlone)
+                                + ", although it could ask " + witness);
+            }
         }
         return verdict;
     }

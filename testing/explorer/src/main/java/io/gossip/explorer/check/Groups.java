@@ -44,7 +44,9 @@ final class Groups {
                         .allMatch(voters -> reaches(
                                 member,
                                 voters,
-                                voter -> isPresent(group, voter, to) && !history.hasBrokenDisk(voter, to),
+                                voter -> isPresent(group, voter, to)
+                                        && !voter.isOutdated
+                                        && !history.isHealing(voter, from, to),
                                 from,
                                 to));
     }
@@ -52,7 +54,7 @@ final class Groups {
     /** A voter that the group has released was there for as long as it was needed. */
     private static boolean isPresent(Group group, Life voter, double time) {
         return group.has(voter, time)
-                || (voter.ending == Ending.STOPPED
+                || ((voter.ending == Ending.STOPPED || voter.hasDrained)
                         && !group.votersAt(voter.ended).committed().contains(voter));
     }
 
@@ -76,6 +78,9 @@ final class Groups {
     /** {@return why a member may be unable to use consistent data at some time in an interval} */
     @Nullable
     Reason forOutage(Life member, double from, double to) {
+        if (hasDiverged(member.groupAt(to))) {
+            return Reason.OLDER_COPY;
+        }
         if ((hasRivals(from) || hasRivals(to)) && !isInOnlyWorkingGroup(member, from, to)) {
             return Reason.RIVALS;
         }
@@ -155,16 +160,16 @@ final class Groups {
         if (history.hasDisks) {
             return disks.forLostGroup(group);
         }
-        if (gone.stream().anyMatch(voter -> !voter.hasCrashed() && couldHandOver(group, voter))) {
+        if (gone.stream().anyMatch(voter -> !voter.hasEndedAbruptly() && couldHandOver(group, voter))) {
             return null;
         }
-        if (last.hasCrashed()) {
+        if (last.hasEndedAbruptly()) {
             return Reason.VOTERS_CRASHED.when(!mustBeWhole(group, last, gone));
         }
         if (heirs(last).isEmpty()) {
             return Reason.NOBODY_STAYED;
         }
-        return gone.stream().anyMatch(Life::hasCrashed) ? Reason.VOTERS_CRASHED : Reason.HEIR_UNREACHABLE;
+        return gone.stream().anyMatch(Life::hasEndedAbruptly) ? Reason.VOTERS_CRASHED : Reason.HEIR_UNREACHABLE;
     }
 
     private List<Life> heirs(Life leaver) {
@@ -178,8 +183,9 @@ final class Groups {
         Group.Voters voters = group.votersAt(leaver.ended);
         double from = leaver.leaving + HANDOVER_MILLIS - FORMATION_MILLIS;
         double to = leaver.leaving + HANDOVER_MILLIS;
-        Predicate<Life> runs = voter ->
-                voter.equals(leaver) || voter.ended > to || (!voter.hasCrashed() && voter.leaving >= leaver.leaving);
+        Predicate<Life> runs = voter -> voter.equals(leaver)
+                || voter.ended > to
+                || (!voter.hasEndedAbruptly() && voter.leaving >= leaver.leaving);
         return heirs(leaver).stream()
                 .anyMatch(heir -> runs.test(heir)
                         && (leaver.meeting(heir) <= leaver.leaving
@@ -239,9 +245,33 @@ final class Groups {
                 && inherits(parent, other, time);
     }
 
+    static boolean hasDiverged(@Nullable Group group) {
+        return group != null && group.hasDiverged;
+    }
+
+    /** {@return a running voter that should have kept an outdated only voter from leading; null if there was none} */
+    @Nullable
+    Life witness(Life outdated) {
+        Group group = outdated.groupAt(outdated.ledAlone + History.SAMPLE_MILLIS);
+        double from = outdated.started;
+        return group == null
+                ? null
+                : group.votersAt(from).committed().stream()
+                        .filter(voter -> !voter.isOutdated
+                                && group.has(voter, from)
+                                && voter.serves(from, outdated.ledAlone)
+                                && joins.canFind(outdated, voter, outdated.ledAlone)
+                                && faults.areConnected(outdated, voter, from, outdated.ledAlone))
+                        .findFirst()
+                        .orElse(null);
+    }
+
     /** {@return why two groups may disagree} A null stands for an unknown group, which excuses nothing. */
     @Nullable
     Reason forDisagreement(@Nullable Group one, @Nullable Group other) {
+        if (hasDiverged(one) || hasDiverged(other)) {
+            return Reason.OLDER_COPY;
+        }
         if (one == null || other == null || one.equals(other)) {
             return null;
         }

@@ -102,6 +102,9 @@ final class Linearizability {
     private static @Nullable Reason forDisagreement(
             Exemptions exemptions, List<Operation> key, Map<Operation, Group> served) {
         Set<Group> groups = new LinkedHashSet<>(served.values());
+        if (groups.stream().anyMatch(Groups::hasDiverged)) {
+            return Reason.OLDER_COPY;
+        }
         Reason reason = null;
         for (Group group : groups) {
             Predicate<Operation> isBinding = operation -> {

@@ -104,7 +104,7 @@ final class SessionExemptions {
     }
 
     private @Nullable Reason forLastCopy(Operation write, Life last) {
-        if (last.hasCrashed()) {
+        if (last.hasEndedAbruptly() || (last.hasDrained && write.returned > last.leaving)) {
             return Reason.LAST_COPY_CRASHED.when(history.dataLives().stream()
                     .filter(life -> life.serves(write.invoked, last.ended))
                     .allMatch(life -> forLag(write, life, last.ended) != null));

@@ -50,6 +50,9 @@ public final class Group {
     /** For each process, the time up to which it has had all acknowledged writes. */
     public final Map<Life, Double> copied = new HashMap<>();
 
+    /** Whether a property of Raft was violated after an {@linkplain Life#isOutdated outdated} replica had taken part. */
+    public boolean hasDiverged;
+
     public Group(String name, double born, Life founder, @Nullable Group parent, Voters first) {
         this.name = name;
         this.born = born;

@@ -20,6 +20,9 @@ public final class History {
     /** Meetings and changes of Raft groups are recorded up to this much later than they happen. */
     public static final long SAMPLE_MILLIS = 100;
 
+    /** A member tries a failed disk again within 16 s, and its replica then looks for other groups for up to 3 s. */
+    private static final long HEALING_MILLIS = 20_000;
+
     /**
      * A comparison of a member that has become ready with a seed node, by the sessions that the seed node had during the whole start.
      *
@@ -118,13 +121,22 @@ public final class History {
                         && fault.overlaps(from, to));
     }
 
-    /** {@return whether a process has had a full or failing disk by a time} It then need not vote until it is restarted. */
+    /** {@return whether a process has had a full or failing disk by a time} */
     public boolean hasBrokenDisk(Life life, double time) {
+        return hasBrokenDisk(life, life.started, time);
+    }
+
+    /** {@return whether a process need not vote at some time in an interval, because its disk has not healed} It never does during a stop. */
+    public boolean isHealing(Life life, double from, double to) {
+        return hasBrokenDisk(life, Math.min(from, life.leaving) - HEALING_MILLIS, to);
+    }
+
+    private boolean hasBrokenDisk(Life life, double from, double to) {
         return hasDisks
                 && disturbances.stream()
                         .anyMatch(fault -> fault.step().action().breaksDisk()
                                 && fault.step().involves(life.member)
-                                && fault.overlaps(life.started, Math.min(time, life.ended)));
+                                && fault.overlaps(Math.max(from, life.started), Math.min(to, life.ended)));
     }
 
     /** {@return the operations of some kinds by their key, in the order of their invocation} */

@@ -48,11 +48,20 @@ public final class Life {
     /** Whether its application closed the node before its verticles stopped. */
     public boolean closesNodeFirst;
 
+    /** Whether it ended without a close, but after the hook of {@code exit-handover} had finished. */
+    public boolean hasDrained;
+
     /** Whether it has taken or installed a Raft snapshot. */
     public boolean hasSnapshot;
 
-    /** When the files that it left behind were wiped or corrupted. */
+    /** When the files that it left behind were wiped, corrupted or replaced with an older copy. */
     public double lostDisk = History.NEVER;
+
+    /** Whether it resumed a replica from files that lacked what that replica had promised. */
+    public boolean isOutdated;
+
+    /** When that replica began to lead as its own only voter. */
+    public double ledAlone = History.NEVER;
 
     /** When it first passed readiness. */
     public double passedReadiness = History.NEVER;
@@ -106,6 +115,11 @@ public final class Life {
     /** {@return whether it has ended without a graceful stop} */
     public boolean hasCrashed() {
         return ending == Ending.CRASHED || ending == Ending.FAILED;
+    }
+
+    /** {@return whether it has ended without a chance to hand its vote and its data over} */
+    public boolean hasEndedAbruptly() {
+        return hasCrashed() && !hasDrained;
     }
 
     /** {@return when this process and another had both heard of each other} */

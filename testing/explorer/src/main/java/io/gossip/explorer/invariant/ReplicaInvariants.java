@@ -90,6 +90,11 @@ public final class ReplicaInvariants {
         reported = 0;
     }
 
+    /** {@return whether it has ever resumed from tampered files that lacked what it had promised} */
+    public boolean isOutdated() {
+        return isOutdated;
+    }
+
     /** Checks what has changed since the last call. The replica must be between two of its tasks, and not paused. */
     public void observe(ReplicaView replica) {
         Seen before = seen;

@@ -3,6 +3,7 @@ package io.gossip.explorer.run;
 
 import static java.time.Duration.ofSeconds;
 
+import io.gossip.cluster.internal.lifecycle.ExitHandover;
 import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
@@ -17,6 +18,8 @@ import io.gossip.junit.internal.simulation.HostDisk;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +27,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The numbered members of a scenario: their hosts, their settings, and the process that each runs. */
 final class Cluster {
     /** A host must outlive a killed process by this time, so that all members can confirm the crash at its port. */
     private static final long CONFIRMATION_MILLIS = 1_000;
+
+    /** The time for which the exit of a JVM waits for the handover. */
+    private static final Duration EXIT_LIMIT = ofSeconds(30);
 
     private final Simulation simulation;
     private final Scenario scenario;
@@ -40,6 +48,7 @@ final class Cluster {
     private final History history;
     private final Map<Integer, Host> hosts = new HashMap<>();
     private final Map<Integer, Application> running = new TreeMap<>();
+    private final Map<Integer, Map<String, byte[]>> copies = new HashMap<>();
     private final GossipNodeOptions options = new GossipNodeOptions();
     private Consumer<Application> onStart = application -> {};
     private int moves;
@@ -222,6 +231,27 @@ final class Cluster {
         return true;
     }
 
+    /** Remembers the files of a member, and returns false if it has none. */
+    boolean copyDisk(int member) {
+        HostDisk disk = host(member).disk();
+        Map<String, byte[]> files = new TreeMap<>();
+        disk.files().forEach(file -> files.put(file, disk.read(file)));
+        simulation.timeline().note("copy " + disk);
+        copies.put(member, files);
+        return !files.isEmpty();
+    }
+
+    /** Brings those files back, and returns false if there are none, or if the member is running. */
+    boolean restoreDisk(int member) {
+        Map<String, byte[]> files = copies.getOrDefault(member, Map.of());
+        return !files.isEmpty()
+                && damageDisk(member, disk -> {
+                    disk.wipe();
+                    simulation.timeline().note("restore the copy of " + disk);
+                    files.forEach(disk::write);
+                });
+    }
+
     /** {@return when the faults so far end; negative infinity if there were none} */
     double faultsEnd() {
         return history.disturbances.stream().mapToDouble(Disturbance::to).max().orElse(Double.NEGATIVE_INFINITY);
@@ -252,6 +282,42 @@ final class Cluster {
         simulation.timeline().note("close the node of " + application.life());
         application.life().leaving = now();
         application.closeNode().onComplete(closed -> simulation.after(ofSeconds(1), application.member()::stop));
+    }
+
+    void exit(Application application) {
+        Life life = application.life();
+        CompletableFuture<Void> hook = runExitHook(application);
+        if (hook == null) {
+            return;
+        }
+        Runnable halt = () -> {
+            if (!application.member().hasEnded() && !application.member().isStopping()) {
+                life.hasDrained = hook.isDone();
+                kill(application);
+            }
+        };
+        simulation.after(EXIT_LIMIT, halt);
+        CompletableFuture<Void> unused = hook.thenRun(() -> simulation.after(Duration.ZERO, halt));
+    }
+
+    void exitAndClose(Application application, long workMillis) {
+        if (runExitHook(application) != null) {
+            simulation.after(Duration.ofMillis(workMillis), application.member()::stop);
+        }
+    }
+
+    /** {@return completes when the hook has ended; null if the process has none, and has been stopped} A simulated process runs no hook by itself. */
+    private @Nullable CompletableFuture<Void> runExitHook(Application application) {
+        Optional<ExitHandover> hook = Optional.ofNullable(application.member().node())
+                .filter(node -> application.isServing())
+                .flatMap(node -> NodeInternals.of(node).extension(ExitHandover.class));
+        if (hook.isEmpty()) {
+            stop(application);
+            return null;
+        }
+        simulation.timeline().note("exit " + application.life());
+        application.life().leaving = now();
+        return hook.get().run();
     }
 
     void kill(Application application) {

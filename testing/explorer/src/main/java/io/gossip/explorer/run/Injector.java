@@ -114,11 +114,15 @@ final class Injector {
             case START_AT -> cluster.startAt(step.target(), (int) step.amount());
             case CLOSE_NODE -> ifPresent(process, cluster::closeNode);
             case STOP -> ifPresent(process, cluster::stop);
+            case EXIT -> ifPresent(process, cluster::exit);
+            case EXIT_AND_CLOSE -> ifPresent(process, exiting -> cluster.exitAndClose(exiting, step.amount()));
             case KILL -> ifPresent(process, cluster::kill);
             case POWER_OFF -> ifPresent(process, cluster::powerOff);
             case CHECKPOINT -> ifPresent(member.map(Member::node).flatMap(RaftProbe::of), RaftProbe::requestSnapshot);
             case WIPE_DISK -> cluster.damageDisk(step.target(), HostDisk::wipe);
             case CORRUPT_DISK -> cluster.damageDisk(step.target(), HostDisk::corrupt);
+            case COPY_DISK -> cluster.copyDisk(step.target());
+            case RESTORE_DISK -> cluster.restoreDisk(step.target());
             case SLOW_DISK -> last(step, Set.of(), host.get().disk().slow(ofMillis(step.amount())));
             case FILL_DISK -> last(step, Set.of(), host.get().disk().fill());
             case FAIL_DISK -> last(step, Set.of(), host.get().disk().fail());

@@ -11,6 +11,7 @@ import io.gossip.core.internal.table.Member;
 import io.gossip.explorer.check.Findings;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
+import io.gossip.explorer.invariant.BootstrapInvariants;
 import io.gossip.explorer.invariant.ChannelInvariants;
 import io.gossip.explorer.invariant.GroupInvariants;
 import io.gossip.explorer.invariant.LeaseInvariants;
@@ -33,6 +34,7 @@ final class Monitor {
     private final Findings findings;
     private final boolean hasConsistentData;
     private final LeaseInvariants leases;
+    private final BootstrapInvariants bootstrap;
     private final MapWatch maps;
     private final Map<String, GroupInvariants> groups = new HashMap<>();
     private final Map<String, RaftWatch> watches = new HashMap<>();
@@ -44,6 +46,7 @@ final class Monitor {
         this.findings = findings;
         this.hasConsistentData = scenario.hasConsistentData();
         this.leases = new LeaseInvariants(findings);
+        this.bootstrap = new BootstrapInvariants(findings);
         this.maps = new MapWatch(history, findings, scenario.has(Trait.SMALL_LIMITS));
     }
 
@@ -92,6 +95,7 @@ final class Monitor {
             }
         }
         maps.sample(withMaps, now());
+        history.groups.forEach((name, group) -> group.hasDiverged = group(name).hasDiverged());
     }
 
     private static Stage stage(Member self) {
@@ -119,6 +123,10 @@ final class Monitor {
 
     LeaseInvariants leases() {
         return leases;
+    }
+
+    BootstrapInvariants bootstrap() {
+        return bootstrap;
     }
 
     GroupInvariants group(String name) {

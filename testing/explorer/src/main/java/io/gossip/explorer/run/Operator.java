@@ -57,9 +57,6 @@ final class Operator {
         simulation.sleep(ofMillis((long) Math.max(0, cluster.faultsEnd() - cluster.now()) + 1));
         simulation.runUntil(() -> stopping().isEmpty(), Injector.WAIT_LIMIT);
         stopping().forEach(cluster::kill);
-        cluster.running().stream()
-                .filter(application -> history.hasBrokenDisk(application.life(), cluster.now()))
-                .forEach(cluster::kill);
         startMissingMembers();
         healed = cluster.now();
 
@@ -130,6 +127,9 @@ final class Operator {
             if (!status.isUp()) {
                 return application.life() + " is down: " + status.problems();
             }
+            if (problems(application).contains(ClusterManagerStatus.Kind.DISK_FAILED.label())) {
+                return "the disk of " + application.life() + " has not healed";
+            }
         }
         Map<Application, GroupStatus> statuses = statuses();
         for (Map.Entry<Application, GroupStatus> status : statuses.entrySet()) {
@@ -146,6 +146,16 @@ final class Operator {
         return scenario.hasConsistentData() && singletons != 1
                 ? "the singleton runs " + singletons + " times"
                 : tryEverything(members);
+    }
+
+    /** {@return the problems at a member's last health check} */
+    private List<String> problems(Application application) {
+        for (int index = history.probes.size() - 1; index >= 0; index--) {
+            if (history.probes.get(index).life().equals(application.life())) {
+                return history.probes.get(index).problems();
+            }
+        }
+        return List.of();
     }
 
     private @Nullable String tryEverything(List<Application> members) {

@@ -52,10 +52,12 @@ final class RaftWatch implements RaftTap.Listener {
     private final RaftMemberEnvironment clock;
     private final Object lease;
     private final String name;
+    private final int majority;
     private final Map<Call, Attempt> attempts = new HashMap<>();
     private final Map<String, ChannelInvariants> channels = new HashMap<>();
     private @Nullable LiveReplica replica;
     private @Nullable ReplicaInvariants invariants;
+    private boolean isOutdatedAndAlone;
     private long leaseEndNanos;
 
     RaftWatch(Monitor monitor, Application application, RaftGroupMember member) {
@@ -66,6 +68,7 @@ final class RaftWatch implements RaftTap.Listener {
         this.clock = (RaftMemberEnvironment) Fields.get(member, "environment");
         this.lease = Fields.get(member, "lease");
         this.name = (String) Fields.get(member, "self");
+        this.majority = Objects.requireNonNull(life.options.getExpectedMembers()) / 2 + 1;
         this.leaseEndNanos = leaseEndNanos();
         RaftTap.install(member, name, this);
     }
@@ -79,6 +82,9 @@ final class RaftWatch implements RaftTap.Listener {
         LiveReplica current = current();
         if (current != null && !current.server.isPaused()) {
             Objects.requireNonNull(invariants).observe(current);
+            if (isOutdatedAndAlone && current.leads()) {
+                life.ledAlone = Math.min(life.ledAlone, monitor.now());
+            }
         }
         long endNanos = leaseEndNanos();
         if (endNanos - leaseEndNanos > 0) {
@@ -100,6 +106,8 @@ final class RaftWatch implements RaftTap.Listener {
                     server, name, application.member().host().disk(), life.options.getConsistentDataDir());
             invariants = monitor.group(replica.group).replica(server.self());
             invariants.started(replica, monitor.isTampered(life));
+            isOutdatedAndAlone = invariants.isOutdated() && replica.voters().size() == 1;
+            life.isOutdated |= invariants.isOutdated();
             monitor.acts(application, "started a replica");
         }
         return replica;
@@ -149,11 +157,17 @@ final class RaftWatch implements RaftTap.Listener {
     @Override
     public void sent(String target, ConsistentDataMessage message) {
         LiveReplica current = current();
+        monitor.bootstrap().sent(name, majority, message);
         if (message instanceof ConsistentDataMessage.Raft raft) {
             sent(target, raft.message(), current);
         } else if (message instanceof ConsistentDataMessage.LockGranted granted && current != null) {
             monitor.acts(application, "granted a lock");
-            Objects.requireNonNull(invariants).revealedCommit(current, current.indexOf(granted.token()));
+            Objects.requireNonNull(invariants)
+                    .revealedCommit(current, Math.min(current.indexOf(granted.token()), current.commitIndex()));
+        } else if (message instanceof ConsistentDataMessage.FlushReply reply
+                && current != null
+                && current.group.equals(reply.group())) {
+            Objects.requireNonNull(invariants).revealedCommit(current, Math.min(reply.index(), current.commitIndex()));
         } else if (message instanceof ConsistentDataMessage.Reply reply
                 && reply.outcome() == ConsistentDataMessage.Outcome.SUCCESS) {
             Attempt attempt = attempts.get(new Call(target, reply.number()));

@@ -19,10 +19,14 @@ public enum Action {
     START_AT(Shape.MEMBER_AMOUNT),
     STOP(Shape.MEMBER),
     CLOSE_NODE(Shape.MEMBER),
+    EXIT(Shape.MEMBER),
+    EXIT_AND_CLOSE(Shape.MEMBER_AMOUNT),
     KILL(Shape.MEMBER),
     POWER_OFF(Shape.MEMBER),
     WIPE_DISK(Shape.MEMBER),
     CORRUPT_DISK(Shape.MEMBER),
+    COPY_DISK(Shape.MEMBER),
+    RESTORE_DISK(Shape.MEMBER),
     SLOW_DISK(Shape.FAULT_AMOUNT),
     FILL_DISK(Shape.FAULT),
     FAIL_DISK(Shape.FAULT),
@@ -79,7 +83,7 @@ public enum Action {
 
     /** {@return whether this ends a process gracefully} */
     public boolean isStop() {
-        return this == STOP || this == CLOSE_NODE;
+        return this == STOP || this == CLOSE_NODE || this == EXIT || this == EXIT_AND_CLOSE;
     }
 
     /** {@return whether this ends a process without a handover} */

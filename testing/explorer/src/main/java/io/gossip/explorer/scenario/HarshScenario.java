@@ -35,6 +35,10 @@ final class HarshScenario extends RandomScenario {
     private final List<Action> starts;
     private final List<Change> changes;
     private final boolean damagesDisks;
+
+    /** The member whose volume is sometimes replaced with an older copy; 0 for none. */
+    private final int restored;
+
     private final long longestGapMillis;
 
     private final TreeSet<Long> healings = new TreeSet<>();
@@ -60,17 +64,25 @@ final class HarshScenario extends RandomScenario {
         if (damagesDisks) {
             faults.addAll(List.of(Action.SLOW_DISK, Action.FILL_DISK, Action.FAIL_DISK));
         }
+        restored = hasDisks() && !damagesDisks && oneIn(2) ? random.nextInt(size) + 1 : 0;
     }
 
     @Override
     Scenario generate() {
         formCluster();
+        if (restored > 0) {
+            scenario = scenario.copyDisk(restored);
+        }
         boolean isBrief = !oneIn(3) || scenario.has(Trait.SECRET); // TLS handshakes make each start expensive
         long endMillis =
                 nowMillis + random.nextLong(MIN_FAULT_PHASE_MILLIS, MAX_FAULT_PHASE_MILLIS) / (isBrief ? 2 : 1);
         while (nowMillis < endMillis && (!isBrief || scenario.steps().size() < BRIEF_STEPS)) {
             if (hasDisks() && !oneIn(3)) {
-                outage(oneIn(5), false);
+                if (oneIn(5)) {
+                    fillDisks();
+                } else {
+                    outage(oneIn(3), false);
+                }
             } else if (changes.isEmpty() || (!faults.isEmpty() && random.nextBoolean())) {
                 addFault(victim());
             } else {
@@ -130,7 +142,7 @@ final class HarshScenario extends RandomScenario {
         List<Integer> all = some(List.copyOf(running), running.size());
         int majority = all.size() / 2 + 1;
         if (isGraceful) {
-            all.forEach(member -> scenario = scenario.stop(member).awaitEnd(member));
+            stopAll(all);
         } else {
             // The first to return often have the least on their disks.
             long millis = random.nextLong(100, 1_000);
@@ -146,12 +158,39 @@ final class HarshScenario extends RandomScenario {
             all.forEach(member -> scenario = scenario.powerOff(member));
         }
         running.clear();
+        if (restored > 0 && oneIn(4)) {
+            scenario = scenario.copyDisk(restored); // after graceful stops, it may be the only voter
+        }
         sleep(moment());
         all.stream().limit(majority).forEach(member -> start(pick(starts), member));
         sleep(isLong ? 70_000 : random.nextLong(8_000));
         all.forEach(member -> start(pick(starts), member));
         all.forEach(member -> scenario = scenario.awaitReady(member));
         sleep(moment());
+    }
+
+    /** Stops members one after the other or all at once, and sometimes lets a few of them crash instead. */
+    private void stopAll(List<Integer> members) {
+        boolean isInTurn = random.nextBoolean();
+        boolean hasCrashes = oneIn(3);
+        for (int member : members) {
+            scenario = scenario.then(
+                    hasCrashes && oneIn(3) ? pick(List.of(Action.KILL, Action.POWER_OFF)) : Action.STOP, member, 0, 0);
+            if (isInTurn) {
+                scenario = scenario.awaitEnd(member);
+            } else {
+                sleep(spread(1, 500) - 1);
+            }
+        }
+        members.forEach(member -> scenario = scenario.awaitEnd(member));
+    }
+
+    /** Fills the disks of some or all members for a moment. */
+    private void fillDisks() {
+        for (int member : some(List.copyOf(running), random.nextInt(running.size() + 1) + 1)) {
+            scenario = scenario.fillDisk(member, spread(200, 5_000));
+            sleep(moment());
+        }
     }
 
     private void endSeveral() {
@@ -188,6 +227,9 @@ final class HarshScenario extends RandomScenario {
         if (running.add(member)) {
             if (damagesDisks && nowMillis > 0 && oneIn(8)) {
                 scenario = random.nextBoolean() ? scenario.wipeDisk(member) : scenario.corruptDisk(member);
+            }
+            if (member == restored && nowMillis > 0 && oneIn(3)) {
+                scenario = scenario.restoreDisk(member);
             }
             aroundFaults(member, () -> scenario = scenario.then(action, member, 0, 0));
         }

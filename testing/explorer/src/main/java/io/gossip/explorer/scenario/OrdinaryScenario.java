@@ -123,6 +123,11 @@ final class OrdinaryScenario extends RandomScenario {
     }
 
     private void disturb() {
+        if (hasDisks() && oneIn(3)) {
+            add(Action.FILL_DISK, victim(), spread(200, 5_000));
+            sleep(lastFaultMillis); // a member cannot start on a full disk
+            return;
+        }
         addFault(victim());
         sleep(random.nextBoolean() ? lastFaultMillis : moment());
     }

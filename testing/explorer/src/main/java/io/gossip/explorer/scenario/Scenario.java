@@ -178,6 +178,16 @@ public record Scenario(
         return then(Action.STOP, member, 0, 0);
     }
 
+    /** Runs the hook of {@code exit-handover}, and then ends the process without closing Vert.x. A member without that hook stops instead. */
+    public Scenario exit(int member) {
+        return then(Action.EXIT, member, 0, 0);
+    }
+
+    /** Runs the same hook beside one of the application, which works for a while and then closes Vert.x. */
+    public Scenario exitAndClose(int member, long workMillis) {
+        return then(Action.EXIT_AND_CLOSE, member, workMillis, 0);
+    }
+
     /** Ends a process as SIGKILL does. Its host closes its connections. */
     public Scenario kill(int member) {
         return then(Action.KILL, member, 0, 0);
@@ -201,6 +211,16 @@ public record Scenario(
     /** Changes a byte in each file of a member that is not running. */
     public Scenario corruptDisk(int member) {
         return then(Action.CORRUPT_DISK, member, 0, 0);
+    }
+
+    /** Takes a snapshot of a member's volume, whether or not it runs. */
+    public Scenario copyDisk(int member) {
+        return then(Action.COPY_DISK, member, 0, 0);
+    }
+
+    /** Replaces the files of a member that is not running with its last snapshot. */
+    public Scenario restoreDisk(int member) {
+        return then(Action.RESTORE_DISK, member, 0, 0);
     }
 
     /** Makes each flush of a member's disk take longer. */

@@ -846,6 +846,70 @@ class CheckerTest {
     }
 
     @Test
+    void aVoterCountsAgainWhenItsDiskHasHealed() {
+        history.hasDisks = true;
+        end(three, 10, Ending.CRASHED);
+        history.disturbances.add(new Disturbance(new Step(Action.FILL_DISK, 2, 0, 2_000), Set.of(), 30_000));
+        fail(one, 50, MAP_GET, null);
+        assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
+
+        fail(one, 55, MAP_GET, null);
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
+    void withKeepVoteAGroupShrinksOnlyAfterADirectoryWasLost() {
+        history.hasDisks = true;
+        first.voters.put(50_000.0, voters(one, two));
+        assertThat(Checker.QUORUM.check(history, new Exemptions(history)).violations())
+                .isEmpty();
+
+        history.lives.forEach(life -> life.options.setKeepVote(true));
+        assertFails(Checker.QUORUM);
+
+        three.lostDisk = 40_000;
+        assertThat(Checker.QUORUM.check(history, new Exemptions(history)).violations())
+                .isEmpty();
+    }
+
+    @Test
+    void anOlderCopyLeadsAloneOnlyIfItCanAskNoLaterVoter() {
+        history.hasDisks = true;
+        Life copy = start(4, 50);
+        copy.isOutdated = true;
+        copy.ledAlone = 52_000;
+        copy.groups.put(51_000.0, first);
+        assertFails(Checker.SUCCESSION);
+
+        disturb(Action.ISOLATE, 4, 0, 49, 10);
+        assertExcused(Checker.SUCCESSION, Reason.OLDER_COPY);
+    }
+
+    @Test
+    void anOlderCopyExcusesLostDataOnlyIfTheGroupHasDiverged() {
+        three.isOutdated = true;
+        succeed(one, 50, MAP_PUT, "value", null);
+        succeed(two, 51, MAP_GET, null, null);
+        assertFails(Checker.LINEARIZABILITY);
+
+        first.hasDiverged = true;
+        assertExcused(Checker.LINEARIZABILITY, Reason.OLDER_COPY);
+    }
+
+    @Test
+    void aDrainedMemberHandsItsVoteOverLikeOneThatStops() {
+        end(two, 49, Ending.CRASHED);
+        end(three, 50, Ending.CRASHED);
+        assertExcused(Checker.QUORUM, Reason.VOTERS_CRASHED);
+
+        two.hasDrained = true;
+        three.hasDrained = true;
+        two.leaving = 48_000;
+        three.leaving = 48_000;
+        assertFails(Checker.QUORUM);
+    }
+
+    @Test
     void aMemberWhoseDirectoryKnowsAGroupBootstrapsNoOther() {
         history.hasDisks = true;
         List.of(one, two, three).forEach(life -> end(life, 50, Ending.CRASHED));

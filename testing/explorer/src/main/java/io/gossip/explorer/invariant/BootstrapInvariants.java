@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.invariant;
+
+import io.gossip.consistent.internal.group.RaftGroupNameFormat;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Accept;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Accepted;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Promise;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.StartReplica;
+import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.PaxosBallot;
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Findings;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The rules of the Paxos rounds that choose the initial voters of a group. They follow from the messages that the processes send.
+ *
+ * <p><b>Source:</b> Lamport, <i>Paxos Made Simple</i>, 2001, §2.2.
+ */
+public final class BootstrapInvariants {
+    private static final class Round {
+        final Map<String, Promise> promises = new HashMap<>();
+        final Set<String> acceptors = new HashSet<>();
+        final Set<InitialRaftGroupConfiguration> proposals = new HashSet<>();
+    }
+
+    private final Findings findings;
+    private final Map<PaxosBallot, Round> rounds = new HashMap<>();
+    private final Map<String, PaxosBallot> promised = new HashMap<>();
+    private final Map<String, PaxosBallot> accepted = new HashMap<>();
+
+    public BootstrapInvariants(Findings findings) {
+        this.findings = findings;
+    }
+
+    /** Notes any message of a process. {@code majority} is that of its {@code expected-members}. */
+    public void sent(String sender, int majority, ConsistentDataMessage message) {
+        if (message instanceof Promise promise) {
+            keepPromise(sender, promise.ballot(), message);
+            check(
+                    promise.accepted().equals(accepted.getOrDefault(sender, PaxosBallot.NONE)),
+                    sender,
+                    message,
+                    "hides what it has accepted");
+            round(promise.ballot()).promises.put(sender, promise);
+        } else if (message instanceof Accept accept) {
+            Round round = round(accept.ballot());
+            round.proposals.add(accept.initialVoters());
+            check(
+                    round.proposals.size() == 1
+                            && supporters(round.promises.values(), accept.initialVoters()) >= majority,
+                    sender,
+                    message,
+                    "no majority of the promises allows");
+        } else if (message instanceof Accepted response) {
+            keepPromise(sender, response.ballot(), message);
+            accepted.put(sender, response.ballot());
+            round(response.ballot()).acceptors.add(sender);
+        } else if (message instanceof StartReplica start
+                && start.admission() == 0
+                && RaftGroupNameFormat.restarts(start.initialVoters().group()) == 0) {
+            check(
+                    rounds.values().stream()
+                            .anyMatch(round -> round.proposals.contains(start.initialVoters())
+                                    && round.acceptors.size() >= majority),
+                    sender,
+                    message,
+                    "no majority has accepted");
+        }
+    }
+
+    private Round round(PaxosBallot ballot) {
+        return rounds.computeIfAbsent(ballot, first -> new Round());
+    }
+
+    private void keepPromise(String sender, PaxosBallot ballot, ConsistentDataMessage message) {
+        PaxosBallot before = promised.put(sender, ballot);
+        check(before == null || ballot.compareTo(before) >= 0, sender, message, "breaks a promise");
+    }
+
+    /** {@return the size of the largest set of promises in which the highest accepted ballot has a value, or none has accepted any} */
+    private static long supporters(Collection<Promise> promises, InitialRaftGroupConfiguration value) {
+        PaxosBallot highest = promises.stream()
+                .filter(promise -> value.equals(promise.initialVoters()))
+                .map(Promise::accepted)
+                .max(PaxosBallot::compareTo)
+                .orElse(PaxosBallot.NONE);
+        return promises.stream()
+                .filter(promise -> promise.accepted().compareTo(highest) <= 0)
+                .count();
+    }
+
+    private void check(boolean holds, String sender, ConsistentDataMessage message, String fault) {
+        findings.check(Checker.BOOTSTRAP, holds, () -> sender + " sent " + message + ", which " + fault);
+    }
+}
