@@ -8,6 +8,10 @@ import io.gossip.common.internal.status.BackupDownload;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
+import io.gossip.consistent.internal.member.LocalState;
+import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
+import io.gossip.explorer.run.Fields;
 import io.gossip.junit.ClusterTest;
 import io.gossip.junit.Fault;
 import io.gossip.junit.TestCluster;
@@ -153,6 +157,24 @@ class BackupTest {
 
         assertThat(cluster.awaitFailure(storage(voter).download(false))).hasMessageContaining("--allow-stale");
         assertThat(download(cluster, voter, true)).contains("invoices");
+    }
+
+    @ClusterTest
+    void anExportIsUnaffectedByWritesBeforeAWorkerReplaysIt(TestCluster cluster) {
+        List<TestMember> members = start(cluster);
+        TestMember leader = members.get(0);
+        add(cluster, leader, 7);
+        Fault partition = cluster.partition(leader);
+        Future<Long> uncommitted = data(leader).counter("c").addAndGet(10);
+        cluster.runFor(Duration.ofMillis(100));
+        RaftGroupMember member = (RaftGroupMember) Fields.get(data(leader), "member");
+        LocalState local = cluster.await(Future.fromCompletionStage(member.exportLocalState()));
+
+        partition.end();
+        cluster.await(uncommitted);
+        add(cluster, leader, 100);
+
+        assertThat(local.state().stream().flatMap(List::stream)).contains(new Counter("c", 17));
     }
 
     @ClusterTest

@@ -305,7 +305,7 @@ final class LocalReplica {
             return CompletableFuture.completedFuture(LocalState.of(retired));
         } else if (server != null && server.hasLog()) {
             return CompletableFuture.completedFuture(
-                    new LocalState(server.group(), server.lastTerm(), server.lastIndex(), server.exportWholeLog()));
+                    new LocalState(server.group(), server.lastTerm(), server.lastIndex(), server.wholeLog()));
         }
         return storage.readRetired()
                 .thenApply(log -> log.map(LocalState::of)

@@ -3,6 +3,7 @@ package io.gossip.consistent.internal.member;
 
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.storage.StoredReplica;
+import io.gossip.consistent.internal.storage.WholeLog;
 import java.util.List;
 
 /**
@@ -12,8 +13,13 @@ import java.util.List;
  * @param term the term of the log's last entry
  * @param index the index of that entry
  */
-public record LocalState(String group, long term, long index, List<List<StateMachineSnapshotEntry>> state) {
+public record LocalState(String group, long term, long index, WholeLog log) {
     static LocalState of(StoredReplica log) {
-        return new LocalState(log.initial().group(), log.lastTerm(), log.lastIndex(), log.export());
+        return new LocalState(log.initial().group(), log.lastTerm(), log.lastIndex(), log.wholeLog());
+    }
+
+    /** {@return the state} This replays the log, so never call it on an event loop. */
+    public List<List<StateMachineSnapshotEntry>> state() {
+        return log.export();
     }
 }

@@ -10,6 +10,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.GetPosition;
 import io.gossip.consistent.internal.state.StateMachineResponse.LockToken;
 import io.gossip.consistent.internal.storage.Backup;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.environment.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -88,11 +89,12 @@ final class BackupSource {
                                             RefusedException.Reason.WRONG_MEMBER, String.valueOf(none.getMessage()))
                                     : failure);
                 })
-                .map(own -> new Backup(
-                        node.clusterId(),
-                        new StoredGroup(own.group(), List.of(), List.of(), null, true),
-                        environment.wallMillis(),
-                        own.state()));
+                .compose(own -> {
+                    StoredGroup group = new StoredGroup(own.group(), List.of(), List.of(), null, true);
+                    long millis = environment.wallMillis();
+                    return Workers.RENDER.call(
+                            environment.context(), () -> new Backup(node.clusterId(), group, millis, own.state()));
+                });
     }
 
     RefusedException notAVoter() {

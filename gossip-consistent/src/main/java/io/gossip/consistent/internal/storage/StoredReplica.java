@@ -138,10 +138,11 @@ public final class StoredReplica {
 
     /** {@return the state after the whole log, from which a new group can continue} This copies the state. */
     public List<List<StateMachineSnapshotEntry>> export() {
-        RaftStateMachine whole = newState();
-        whole.install(base.index(), state.snapshot());
-        entries.forEach(entry -> apply(entry, whole));
-        return lastIndex() == 0 ? List.of() : whole.exportedState(whole.timeMillis());
+        return wholeLog().export();
+    }
+
+    public WholeLog wholeLog() {
+        return new WholeLog(base.index(), state.snapshot(), List.copyOf(entries));
     }
 
     /** {@return the fewest records that are read as this replica} */
@@ -178,12 +179,12 @@ public final class StoredReplica {
                 List.copyOf(entries));
     }
 
-    private static RaftStateMachine newState() {
+    static RaftStateMachine newState() {
         return new RaftStateMachine((member, session, requestId, token) -> {});
     }
 
     /** Applies an entry to a copy of the state. */
-    public static void apply(LogEntry entry, RaftStateMachine state) {
+    static void apply(LogEntry entry, RaftStateMachine state) {
         if (entry.getOperation() instanceof RaftLogRequest request) {
             state.apply(entry.getIndex(), request);
         } else if (entry.getOperation() instanceof List<?> chunk) {
