@@ -5,16 +5,19 @@ import io.gossip.transport.internal.timer.TimerScheduler;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
+import io.microraft.impl.RaftNodeImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a leader's membership changes, one at a time.
  *
  * <p><b>Upstream behaviour:</b> a leader that removes itself is missed only after an election timeout, during which
- * no request is served. The future of a leadership transfer may never complete.
+ * no request is served. A leadership transfer never ends if its target is removed meanwhile.
  *
  * <p><b>Correction:</b> once per term, the leader tries to hand the leadership over instead, so that its successor
- * removes it.
+ * removes it. No change starts during a transfer.
+ *
+ * <p><b>Report:</b> docs/internals/microraft.md#removing-the-target-of-a-leadership-transfer-blocks-all-writes
  *
  * <p><b>Threads:</b> not thread-safe.
  */
@@ -41,7 +44,9 @@ public final class MembershipChangeStarter {
 
     /** {@return whether a change is under way, so that no other may start} */
     public boolean isPending() {
-        return isChanging || index() != node.getEffectiveMembers().getLogIndex();
+        // After a pause, MicroRaft's retries of a transfer can outlast TRANSFER_MILLIS.
+        boolean isTransferring = ((RaftNodeImpl) node).state().leadershipTransferState() != null;
+        return isChanging || isTransferring || index() != node.getEffectiveMembers().getLogIndex();
     }
 
     /** {@return the log index of the committed configuration} */
