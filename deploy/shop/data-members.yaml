@@ -4,7 +4,7 @@ kind: StatefulSet
 metadata: {name: shop}
 spec:
   serviceName: shop-members
-  replicas: 3
+  replicas: 3  # before going below 3, roll out GOSSIP_KEEP_VOTE=false
   podManagementPolicy: Parallel
   minReadySeconds: 10  # longer than the preStop hook
   selector:

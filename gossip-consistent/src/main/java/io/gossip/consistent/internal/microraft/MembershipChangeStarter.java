@@ -46,7 +46,9 @@ public final class MembershipChangeStarter {
     public boolean isPending() {
         // After a pause, MicroRaft's retries of a transfer can outlast TRANSFER_MILLIS.
         boolean isTransferring = ((RaftNodeImpl) node).state().leadershipTransferState() != null;
-        return isChanging || isTransferring || index() != node.getEffectiveMembers().getLogIndex();
+        return isChanging
+                || isTransferring
+                || index() != node.getEffectiveMembers().getLogIndex();
     }
 
     /** {@return the log index of the committed configuration} */
