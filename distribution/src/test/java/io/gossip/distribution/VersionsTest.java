@@ -49,6 +49,7 @@ class VersionsTest {
     void theDependenciesInTheDocsNameThisVersion() {
         assertThat(List.of(
                         "README.md",
+                        "docs/getting-started/migrating.md",
                         "docs/guides/clustered-event-bus.md",
                         "docs/guides/locks-and-consistent-data.md",
                         "docs/guides/testing.md"))

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Black-box tests of the packaged program: arguments, exit statuses and output streams. */
 final class ProgramIT {
-    /** The example SYN from docs/reference/protocol.md. */
+    /** The example SYN from docs/internals/protocol.md. */
     private static final String SYN = "53b00000" + "0100" + "02006e31" + "0100000000000000" + "047f000001701c"
             + "0200000000000000" + "0000000000000000" + "0000000000000000" + "0900636c75737465722d61";
 

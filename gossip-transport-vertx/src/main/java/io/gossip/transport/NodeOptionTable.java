@@ -476,8 +476,8 @@ public final class NodeOptionTable {
             .scopes(CLUSTER_MANAGER)
             .defaultValue(false)
             .description("Whether this member holds no map replica and never votes in the Raft group.")
-            .guidance("Set it on workers that scale up and down. They cannot use web sessions or other eventually "
-                    + "consistent maps, and do not count toward `expected-members`.")
+            .guidance("Set it on workers that scale up and down. They cannot use eventually consistent maps, "
+                    + "which hold web sessions by default, and do not count toward `expected-members`.")
             .fixed();
 
     static final Option<StartHold> START_HOLD = OPTIONS.define(

@@ -55,7 +55,7 @@ class ServiceKeyOwnersResourceTest {
                 .toList();
     }
 
-    /** By the test vectors in docs/guides/routing-by-key.md, this key ranks the live members 4, 2, 1, 3. */
+    /** By the test vectors in docs/internals/protocol.md, this key ranks the live members 4, 2, 1, 3. */
     @Test
     void listsReadyProvidersByRankAndZone() {
         assertThat(owners("key=Z%C3%BCrich")).containsExactly("node-4 a");

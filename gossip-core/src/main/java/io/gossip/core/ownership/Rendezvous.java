@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * depends only on the key and one name, so adding or removing a candidate moves only the keys that it gains or loses.
  *
  * <p>The function is frozen, because members of different releases and programs in other languages must agree on it.
- * {@code docs/guides/routing-by-key.md} specifies it. Names are hashed in advance, so a lookup takes one pass over an array.
+ * {@code docs/internals/protocol.md} specifies it. Names are hashed in advance, so a lookup takes one pass over an array.
  *
  * <p><b>Threads:</b> immutable.
  *

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Test vectors of protocol V2, computed from docs/reference/protocol.md without this code. Member n2 initiates, and n1
+ * Test vectors of protocol V2, computed from docs/internals/protocol.md without this code. Member n2 initiates, and n1
  * responds.
  */
 class CompactVectorsTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Test vectors of receipts, computed from docs/reference/protocol.md without this code. Member n1 is the engine, and n2
+ * Test vectors of receipts, computed from docs/internals/protocol.md without this code. Member n1 is the engine, and n2
  * is scripted.
  */
 class ReceiptVectorsTest {

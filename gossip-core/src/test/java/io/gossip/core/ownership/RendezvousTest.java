@@ -24,7 +24,7 @@ class RendezvousTest {
                 numbers.mapToObj(i -> String.format(Locale.ROOT, pattern, i)).toList(), name -> name);
     }
 
-    /** The values come from the Python program in docs/guides/routing-by-key.md. They must never change. */
+    /** The values come from the Python program in docs/internals/protocol.md. They must never change. */
     @ParameterizedTest
     @CsvSource({
         "'', f52a15e9a9b5e89b, 9da22eededa8bb44, 4 3 1 5 2",

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests local writes against each row of the table in docs/reference/algorithm.md. */
+/** Tests local writes against each row of the table in docs/internals/algorithm.md. */
 class LocalWritesTest {
     private final NodeState node = new NodeState(identity("n1"));
 

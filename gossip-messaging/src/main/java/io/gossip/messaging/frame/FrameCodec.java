@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes frames in the format that docs/guides/direct-messages.md specifies. All numbers are big-endian.
+ * Encodes and decodes frames in the format that docs/internals/protocol.md specifies. All numbers are big-endian.
  *
  * <p>{@link #decode} is safe for untrusted input. It returns a frame or throws {@link FrameException}, and its
  * allocations are bounded by the size of its input.

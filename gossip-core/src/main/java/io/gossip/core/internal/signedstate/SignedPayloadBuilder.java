@@ -15,7 +15,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
-/** Builds the bytes that are signed, as specified in docs/operations/signed-state.md. */
+/** Builds the bytes that are signed, as specified in docs/internals/protocol.md. */
 final class SignedPayloadBuilder {
     /**
      * A byte that never occurs in UTF-8, so that no payload of this library's format is valid in the compatible one.

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first message of an unknown session may be a replay, and a message from a new source address may have been
  * meant for another member. Such a message is held while a challenge is sent to its source, and is delivered when the
- * correct response arrives. The same exchange verifies this session to the peer. {@code docs/reference/protocol.md}
+ * correct response arrives. The same exchange verifies this session to the peer. {@code docs/internals/protocol.md}
  * specifies the format.
  *
  * <p><b>Threads:</b> not thread-safe. {@link #decrypt} must always be called on the same thread.

@@ -23,7 +23,7 @@
  * <p><b>Other keys.</b> {@code IdentityKeyFile} reads the key with which {@code gossip-core} signs state, and
  * {@code TlsKeyPair} reads the operator's certificates for HTTP and direct messages.
  *
- * <p>{@code docs/reference/protocol.md} specifies the formats.
+ * <p>{@code docs/internals/protocol.md} specifies the formats.
  */
 @NullMarked
 package io.gossip.transport.internal.security;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The vectors were computed with OpenSSL from the layout in docs/operations/signed-state.md. The key is for tests only.
+ * The vectors were computed with OpenSSL from the layout in docs/internals/protocol.md. The key is for tests only.
  */
 final class IdentityKeyFileTest {
     private static final String PRIVATE = "cd23f99e5f5127e08aee8be068e31cf6dcf9f87bf3df68c5c53b775cb25be9f1";

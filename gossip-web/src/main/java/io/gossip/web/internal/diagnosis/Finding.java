@@ -56,9 +56,7 @@ public record Finding(String kind, Level level, String text, String advice, List
                 kind,
                 level,
                 clause(parts.observation()),
-                parts.advice().isEmpty()
-                        ? "see " + kind + " in docs/operations/monitoring.md"
-                        : clause(parts.advice()));
+                parts.advice().isEmpty() ? "see " + kind + " in docs/reference/problems.md" : clause(parts.advice()));
     }
 
     private static String clause(String sentence) {

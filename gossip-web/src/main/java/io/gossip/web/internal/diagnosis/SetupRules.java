@@ -60,7 +60,7 @@ final class SetupRules {
                             Level.NOTE,
                             "the seed is a DNS name and start-hold is " + Explanation.name(own.startHold())
                                     + ", so a rolling update can lose data if the new members reach no old one",
-                            "set start-hold=seeds, unless the name lists only ready members. docs/operations/start-hold.md gives the cost"));
+                            "set start-hold=seeds, unless the name lists only ready members. docs/operations/rolling-updates.md gives the cost"));
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flushed part of one {@code raft.log}, read as {@code docs/reference/storage-format.md} specifies. It reads each batch once, and
+ * The flushed part of one {@code raft.log}, read as {@code docs/internals/storage-format.md} specifies. It reads each batch once, and
  * trusts no bookkeeping of the product.
  */
 final class StoredLog implements Log {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each pair of members shares one connection, which either of them may open. A working connection takes precedence
  * over the failure detector: a peer that gossip declares dead keeps receiving writes until its connection ends as well.
- * The design follows Pekko's Distributed Data; {@code docs/reference/protocol.md} describes the protocol.
+ * The design follows Pekko's Distributed Data; {@code docs/internals/protocol.md} describes the protocol.
  *
  * <p>A joining peer has no writes of its own and serves no reads. So a member that has paused does not catch up with it,
  * and no write fails because of it.

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The stamps and the lengths of the attributes are in an <em>index</em>. It is a first attribute with the same name as the
  * second, which therefore replaces it when vertx-web reads the session. vertx-web never writes a name twice, so no text of
  * a user can pass for an index, as it could at the end of the value. In a session without attributes, the index has an
- * empty name and is not counted. {@code docs/reference/protocol.md} has the layout.
+ * empty name and is not counted. {@code docs/internals/protocol.md} has the layout.
  */
 public final class SessionFormat {
     private static final byte[] PREFIX = SessionSerialization.prefix();
