@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.clustermanager;
 
+import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
 import io.gossip.testkit.Cluster;
@@ -17,7 +18,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A member that overwrites the keys of a consistent map. A write that fails makes its command fail. */
@@ -27,13 +33,16 @@ public final class DurableMember {
     private static final long START_TIMEOUT_MILLIS = 120_000;
 
     private final String name;
+    private final Vertx vertx;
     private final ConsistentData data;
     private final Context context;
     private final AsyncMap<String, String> map;
     private final List<GossipLock> locks = new ArrayList<>();
+    private final Trickle trickle = new Trickle();
 
     private DurableMember(String name, Vertx vertx) {
         this.name = name;
+        this.vertx = vertx;
         this.data = ConsistentData.of(vertx);
         this.context = vertx.getOrCreateContext();
         this.map = vertx.sharedData().<String, String>getAsyncMap("map").await();
@@ -55,20 +64,26 @@ public final class DurableMember {
     /** Starts three members, and waits until each can write. */
     static List<MemberDriver> start(
             Cluster<MemberDriver> cluster, Network hosts, int firstHost, String classPath, boolean isDurable) {
-        List<MemberDriver> members = new ArrayList<>();
-        for (int host = firstHost; host < firstHost + MEMBERS; host++) {
-            List<String> options = new ArrayList<>(List.of("-cp", classPath));
+        return start(cluster, launcher(cluster, hosts, firstHost, List.of("-cp", classPath), isDurable));
+    }
+
+    /** {@return what starts the member with an index from 0 to 2, whose seed node is the next one} */
+    static IntFunction<MemberDriver> launcher(
+            Cluster<MemberDriver> cluster, Network hosts, int firstHost, List<String> jvmOptions, boolean isDurable) {
+        return index -> {
+            int host = firstHost + index;
+            List<String> options = new ArrayList<>(jvmOptions);
             if (isDurable) {
                 options.add("-Dgossip.consistent-data-dir=" + directory(cluster, host));
             }
-            members.add(MemberDriver.start(
-                    cluster,
-                    hosts,
-                    host,
-                    options,
-                    DurableMember.class,
-                    List.of(hosts.address(host), hosts.address(firstHost))));
-        }
+            List<String> arguments = List.of(hosts.address(host), hosts.address(firstHost + (index + 1) % MEMBERS));
+            return MemberDriver.start(cluster, hosts, host, options, DurableMember.class, arguments);
+        };
+    }
+
+    static List<MemberDriver> start(Cluster<MemberDriver> cluster, IntFunction<MemberDriver> launcher) {
+        List<MemberDriver> members =
+                IntStream.range(0, MEMBERS).mapToObj(launcher).toList();
         members.forEach(MemberDriver::awaitReady);
         if (!ClientServerCluster.await(
                 () -> members.stream().allMatch(member -> member.execute("voters") == MEMBERS), START_TIMEOUT_MILLIS)) {
@@ -99,6 +114,17 @@ public final class DurableMember {
                         .otherwise(0)
                         .await();
             case "leads" -> name.equals(data.status().await().leader()) ? 1 : 0;
+            case "caughtUp" ->
+                data.directory()
+                        .summary()
+                        .map(DurableMember::caughtUp)
+                        .otherwise(0L)
+                        .await();
+            case "trickle" -> trickle.begin(command);
+            case "endTrickle" -> trickle.end();
+            case "trickleFailures" ->
+                trickle.writes.stream().filter(Future::failed).count();
+            case "trickleSlowest" -> trickle.slowestNanos.get();
             case "size" -> map.size().await();
             case "lock" -> {
                 locks.add(data.lock(name, Duration.ofMinutes(1)).await());
@@ -112,6 +138,40 @@ public final class DurableMember {
             case "slowest" -> Collections.max(new Load(command).run());
             default -> throw new IllegalArgumentException("Unknown command: " + command);
         };
+    }
+
+    private static long caughtUp(ConsistentDirectory.Summary summary) {
+        return summary.replicas().stream()
+                .filter(replica -> replica.isVoter() && Objects.equals(replica.lag(), 0L))
+                .count();
+    }
+
+    /** A light load in the background, whose failures are counted. */
+    private final class Trickle {
+        private static final long INTERVAL_MILLIS = 100;
+
+        private final List<Future<Void>> writes = new CopyOnWriteArrayList<>();
+        private final AtomicLong slowestNanos = new AtomicLong();
+        private long timer;
+
+        long begin(JsonObject command) {
+            String value = "y".repeat(command.getInteger("bytes"));
+            int keys = command.getInteger("keys");
+            timer = vertx.setPeriodic(INTERVAL_MILLIS, id -> {
+                long begin = System.nanoTime();
+                writes.add(map.put("key" + writes.size() % keys, value)
+                        .andThen(ended -> slowestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max)));
+            });
+            return 0;
+        }
+
+        /** {@return the number of writes, once all have ended} */
+        long end() {
+            vertx.cancelTimer(timer);
+            vertx.timer(INTERVAL_MILLIS).await(); // the timer's handler may be running
+            Future.join(writes).otherwiseEmpty().await();
+            return writes.size();
+        }
     }
 
     /** Writes until both its time and its number of writes are reached. */

@@ -6,6 +6,7 @@ import io.gossip.testkit.Cluster;
 import io.gossip.testkit.Network;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -17,8 +18,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Compares writes to a consistent map on disk with etcd, or in memory with a release. Both clusters run for the whole time and
- * take turns. Prints a Markdown table. {@code benchmarks/durable} runs it.
+ * Compares writes to a consistent map on disk with etcd, or on disk or in memory with a release. Both clusters run for the whole time
+ * and take turns. Prints a Markdown table. {@code benchmarks/durable} runs it.
  */
 public final class DurableSpeed {
     private static final int WRITERS = 64;
@@ -53,13 +54,15 @@ public final class DurableSpeed {
     /**
      * Runs the benchmark.
      *
-     * @param args {@code etcd} or {@code memory}, the other side's version, its client program or class path, the number of rounds,
-     *     and the milliseconds per measurement of throughput
-     * @throws IOException if the disk cannot be measured
+     * @param args {@code etcd}, {@code memory} or {@code release}, the other side's version, its client program or class path, the
+     *     number of rounds, the milliseconds per measurement of throughput, and for {@code release} the MiB of state in a rolling restart
      */
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) {
+        if (args[0].equals("release")) {
+            compareWithRelease(args);
+            return;
+        }
         boolean isDurable = args[0].equals("etcd");
-        long millis = Long.parseLong(args[4]);
         try (Network hosts = Network.loopback();
                 Cluster<MemberDriver> cluster = new Cluster<>("benchmarks", "durable-" + args[0])) {
             Side own = new Side(DurableMember.follower(
@@ -69,18 +72,10 @@ public final class DurableSpeed {
                             ? startEtcd(cluster, hosts, args[2])
                             : DurableMember.follower(
                                     DurableMember.start(cluster, hosts, DurableMember.MEMBERS, args[2], false)));
-            warmUp(new Side(own.client), new Side(other.client), millis);
             List<Long> flushes = new ArrayList<>();
-            for (int round = 0; round < Integer.parseInt(args[3]); round++) {
-                (round % 2 == 0 ? List.of(own, other) : List.of(other, own)).forEach(side -> side.sample(millis));
-                if (isDurable) {
-                    measureFlushes(cluster.directory().resolve("bare"), flushes);
-                }
-            }
-            System.out.println("| | gossip | " + (isDurable ? "etcd " : "") + args[1] + " | ratio |");
-            System.out.println("| --- | --- | --- | --- |");
-            printRow("throughput of " + WRITERS + " writers", "%,.0f/s", 1, own.rates, other.rates);
-            printRow("latency of one writer", "%.3f ms", 1e6, own.latencies, other.latencies);
+            Runnable afterRound =
+                    isDurable ? () -> measureFlushes(cluster.directory().resolve("bare"), flushes) : () -> {};
+            compare(own, other, args, afterRound);
             if (isDurable) {
                 System.out.printf(
                         Locale.ROOT,
@@ -88,6 +83,53 @@ public final class DurableSpeed {
                         BusSideBySide.median(flushes) / 1e6);
             }
         }
+    }
+
+    /** Each cluster has a network of its own, so that its traffic can be counted. This tree has the recommended defaults. */
+    private static void compareWithRelease(String[] args) {
+        try (Network ownHosts = Network.loopback();
+                Network otherHosts = Network.loopback();
+                Cluster<MemberDriver> cluster = new Cluster<>("benchmarks", "durable-release")) {
+            List<String> options = List.of("-cp", System.getProperty("java.class.path"), "-Dgossip.defaults=0.6");
+            IntFunction<MemberDriver> ownLauncher = DurableMember.launcher(cluster, ownHosts, 0, options, true);
+            IntFunction<MemberDriver> otherLauncher =
+                    DurableMember.launcher(cluster, otherHosts, DurableMember.MEMBERS, List.of("-cp", args[2]), true);
+            List<MemberDriver> ownMembers = DurableMember.start(cluster, ownLauncher);
+            List<MemberDriver> otherMembers = DurableMember.start(cluster, otherLauncher);
+            compare(
+                    new Side(DurableMember.follower(ownMembers)),
+                    new Side(DurableMember.follower(otherMembers)),
+                    args,
+                    () -> {});
+
+            long stateBytes = Long.parseLong(args[5]) << 20;
+            DurableRollout own = DurableRollout.measure(ownHosts, ownMembers, ownLauncher, stateBytes);
+            DurableRollout other = DurableRollout.measure(otherHosts, otherMembers, otherLauncher, stateBytes);
+            String rollout = "rolling restart with " + args[5] + " MiB: ";
+            printRow(rollout + "traffic", "%.1f MiB", 1 << 20, own.bytes(), other.bytes());
+            printRow(rollout + "slowest write", "%,.0f ms", 1e6, own.slowestNanos(), other.slowestNanos());
+            System.out.printf(
+                    Locale.ROOT,
+                    "| %sfailed writes | %d of %,d | %d of %,d | |%n",
+                    rollout,
+                    own.failures(),
+                    own.writes(),
+                    other.failures(),
+                    other.writes());
+        }
+    }
+
+    private static void compare(Side own, Side other, String[] args, Runnable afterRound) {
+        long millis = Long.parseLong(args[4]);
+        warmUp(new Side(own.client), new Side(other.client), millis);
+        for (int round = 0; round < Integer.parseInt(args[3]); round++) {
+            (round % 2 == 0 ? List.of(own, other) : List.of(other, own)).forEach(side -> side.sample(millis));
+            afterRound.run();
+        }
+        System.out.println("| | gossip | " + (args[0].equals("etcd") ? "etcd " : "") + args[1] + " | ratio |");
+        System.out.println("| --- | --- | --- | --- |");
+        printRow("throughput of " + WRITERS + " writers", "%,.0f/s", 1, own.rates, other.rates);
+        printRow("latency of one writer", "%.3f ms", 1e6, own.latencies, other.latencies);
     }
 
     /** Gives both sides the same time, until the throughput of neither grows. */
@@ -132,7 +174,7 @@ public final class DurableSpeed {
         return driver;
     }
 
-    private static void measureFlushes(Path path, List<Long> nanos) throws IOException {
+    private static void measureFlushes(Path path, List<Long> nanos) {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             for (int i = 0; i < FLUSHES_PER_ROUND; i++) {
                 long begin = System.nanoTime();
@@ -140,12 +182,18 @@ public final class DurableSpeed {
                 file.force(false);
                 nanos.add(System.nanoTime() - begin);
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private static void printRow(String name, String format, double unit, List<Long> own, List<Long> other) {
-        double first = BusSideBySide.median(own) / unit;
-        double second = BusSideBySide.median(other) / unit;
+        printRow(name, format, unit, BusSideBySide.median(own), BusSideBySide.median(other));
+    }
+
+    private static void printRow(String name, String format, double unit, long own, long other) {
+        double first = own / unit;
+        double second = other / unit;
         System.out.printf(
                 Locale.ROOT, "| %s | " + format + " | " + format + " | %.2f |%n", name, first, second, first / second);
     }

@@ -19,10 +19,10 @@ import java.util.concurrent.locks.LockSupport;
  * Markdown table. {@code benchmarks/durable state} runs it.
  */
 public final class DurableState {
-    private static final int VALUE_BYTES = 1_000;
+    static final int VALUE_BYTES = 1_000;
 
     /** The bytes that an entry counts towards {@code max-consistent-bytes}, rounded up. */
-    private static final int ENTRY_BYTES = VALUE_BYTES + 212;
+    static final int ENTRY_BYTES = VALUE_BYTES + 212;
 
     private static final int PASSES = 8;
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
