@@ -88,6 +88,11 @@ jobs:
               mvn -pl testing/explorer -am test -Dtest=PowerCutTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.cuts=5000 -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
+          - name: stop-orders
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=StopOrderTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.stops=2000 -Dgossip.randomSeed=$RANDOM_SEED
+            minutes: 60
           - name: rollout-sweep
             command: >-
               for hold in seeds members; do mvn -pl testing/explorer -am test -Dtest=RolloutSweepTest -Dsurefire.failIfNoSpecifiedTests=false

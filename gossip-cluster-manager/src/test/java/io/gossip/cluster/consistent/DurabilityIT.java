@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,7 @@ class DurabilityIT {
     private final Set<Integer> releasedHosts = new HashSet<>();
     private final ProcessCluster cluster = new ProcessCluster("durability", 3, this::options);
     private String volumes = "data";
+    private boolean keepsVotes;
 
     /** Checks every acknowledged operation, and that the group is never replaced. */
     private final class Load {
@@ -101,6 +103,98 @@ class DurabilityIT {
         load.start(HOSTS);
         load.awaitProgress();
         load.stopAndCheck();
+    }
+
+    /**
+     * The rounds combine each place of the leader among the stops with each order of starts, counted from the first to stop. In most,
+     * one member is killed instead. The first two that start must serve without the third.
+     */
+    @Test
+    void keptVotesLetAnyTwoResumeAfterEachOrderOfStops() {
+        keepsVotes = true;
+        Load load = new Load();
+        for (int round = 0; round < Scale.of("orders", 1, 3 * ORDERS.size()); round++) {
+            ProcessCluster.Roles roles = cluster.awaitGroup();
+            List<MemberHandle> stops = new ArrayList<>(roles.followers());
+            stops.add((round + round / ORDERS.size()) % 3, roles.leader());
+            for (int i = 0; i < stops.size(); i++) {
+                if (i + 1 == round % 4) {
+                    stops.get(i).kill();
+                } else {
+                    stop(List.of(stops.get(i).host()));
+                }
+            }
+            List<Integer> starts = ORDERS.get(round % ORDERS.size()).stream()
+                    .map(place -> stops.get(place - 1).host())
+                    .toList();
+            starts.subList(0, 2).forEach(host -> load.start(List.of(host)));
+            load.bulk.awaitWrites();
+            load.start(starts.subList(2, 3));
+            cluster.report("stopped " + stops + " under the leader " + roles.leader() + ", and started " + starts);
+        }
+        load.awaitProgress();
+        load.stopAndCheck();
+    }
+
+    /** Each release resumes a voter from the other's directory, and restores the other's backup. */
+    @Test
+    void keptVotesAllowAnUpgradeAndARollback() {
+        keepsVotes = true;
+        releasedHosts.addAll(HOSTS);
+        Load load = new Load();
+        Path releasedBackup = markedBackup();
+        for (int host : HOSTS) {
+            releasedHosts.remove(host);
+            restart(load, host, host == 1);
+        }
+        Path ownBackup = markedBackup();
+        for (int host : HOSTS) {
+            releasedHosts.add(host);
+            restart(load, host, host == 3);
+            if (host == 1) { // it has stopped with its vote
+                Await.until(() -> assertThat(at(1).log()).content().contains("Resumed this member's replica"));
+            }
+        }
+        load.stopAndCheck();
+
+        cluster.awaitGroup().leader().restore(ownBackup);
+        checkRestored(3);
+        killAll();
+        releasedHosts.clear();
+        cluster.start(HOSTS);
+        checkRestored(3);
+
+        cluster.awaitGroup().leader().restore(releasedBackup);
+        checkRestored(1);
+        stop(HOSTS);
+        releasedHosts.addAll(HOSTS);
+        cluster.start(HOSTS);
+        checkRestored(1);
+    }
+
+    /** {@return a backup in which a counter has a value that it has only now: 1, then 3} */
+    private Path markedBackup() {
+        MemberHandle leader = cluster.awaitGroup().leader();
+        leader.call(Operation.Kind.ADD, "backups", 1);
+        Path backup = retried(leader::backup);
+        leader.call(Operation.Kind.ADD, "backups", 1);
+        return backup;
+    }
+
+    private void checkRestored(int mark) {
+        cluster.awaitGroup(roles -> assertThat(roles.leader().call(Operation.Kind.COUNT, "backups", 0))
+                .isEqualTo(mark));
+        assertThat(any().size()).isEqualTo(500);
+    }
+
+    private void restart(Load load, int host, boolean crashes) {
+        if (crashes) {
+            at(host).kill();
+            load.start(List.of(host));
+            load.awaitProgress();
+        } else {
+            replace(load, host);
+        }
     }
 
     @Test
@@ -242,9 +336,13 @@ class DurabilityIT {
     }
 
     private List<String> options(int host) {
+        String durable = "-Dgossip.consistent-data-dir=" + directory(host);
         if (!releasedHosts.contains(host)) {
-            return List.of("-Dgossip.consistent-data-dir=" + directory(host));
+            return keepsVotes ? List.of(durable, "-Dgossip.defaults=0.6") : List.of(durable);
         }
-        return ProcessCluster.releaseOptions("0.4.0");
+        return keepsVotes
+                ? Stream.concat(Stream.of(durable), ProcessCluster.releaseOptions("0.5.0").stream())
+                        .toList()
+                : ProcessCluster.releaseOptions("0.4.0");
     }
 }

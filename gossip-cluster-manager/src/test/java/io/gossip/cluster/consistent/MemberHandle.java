@@ -218,6 +218,15 @@ final class MemberHandle extends MemberJvm {
                 .getString("value");
     }
 
+    /** Uses the public API, which a released member has too. */
+    Path backup() {
+        return Path.of(call("backup", new JsonObject()).getString("file"));
+    }
+
+    void restore(Path backup) {
+        call("restore", JsonObject.of("file", backup.toString()));
+    }
+
     long heapMibAfterGc() {
         return call("heap", new JsonObject()).getLong("bytes") >> 20;
     }

@@ -20,6 +20,7 @@ import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,8 @@ public final class MemberProcess {
             case "durability" ->
                 DurabilityCommands.execute(vertx, node, command)
                         .map(value -> JsonObject.of("value", String.valueOf(value)));
+            case "backup" -> data.backup().map(file -> JsonObject.of("file", file.toString()));
+            case "restore" -> data.restore(Path.of(command.getString("file"))).map(new JsonObject());
             case "heap" -> vertx.executeBlocking(() -> JsonObject.of("bytes", heapBytesAfterGc()));
             default -> Future.failedFuture("Unknown command: " + command);
         };
