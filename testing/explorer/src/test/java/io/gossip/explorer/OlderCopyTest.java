@@ -106,6 +106,27 @@ class OlderCopyTest {
     }
 
     @Test
+    void copiesOfSeveralVotersSayWhyTheyElectNoLeader() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.host(0).disk().copyTo(cluster.host(ARCHIVE));
+            cluster.host(1).disk().copyTo(cluster.host(ARCHIVE - 1));
+            write(cluster, 2, LATEST - 5);
+            cluster.sleep(1);
+            cluster.stop(2, 1, 0);
+            putCopyBack(cluster);
+            cluster.host(ARCHIVE - 1).disk().copyTo(cluster.host(1));
+            cluster.start(2, 1, 0);
+            cluster.sleep(20);
+
+            assertThat(cluster.status(0).trouble()).contains("is an older copy").doesNotContain("missing voters");
+            assertThatThrownBy(() -> cluster.restartGroup(0)).cause().hasMessageContaining("m2 has stored a later log");
+            cluster.restartGroup(2);
+            assertThat(cluster.counter(0)).isEqualTo(LATEST);
+        });
+    }
+
+    @Test
     void aLaterLogIsKeptBesideAGroupThatHasContinuedFromACopy() {
         DurableCluster.run(cluster -> {
             writeAfterACopyOfTheLastVoter(cluster);

@@ -32,6 +32,11 @@ public final class RaftFailureMessages {
     public static final String KEPT_VOTES =
             ". With keep-vote, a voter that stops still counts towards the quorum, so turn that setting off in a rolling update"
                     + " of its own before you scale down or remove directories";
+    public static final String CANNOT_LEAD =
+            ". No voter is missing, but this one cannot lead, because another member has stored committed writes that it lacks."
+                    + " Check the network. If this lasts although the members reach each other, this member's"
+                    + " consistent-data-dir is an older copy. Then start it with its latest directory, or run"
+                    + " 'gossip group restart --url URL --node ID' at the member with the latest log";
     public static final String SLOW_UNKNOWN_OUTCOME =
             "the Raft group is working, but did not confirm the operation in time. It may still be applied,"
                     + " so retry it only if it is idempotent. If this repeats, reduce the load";
