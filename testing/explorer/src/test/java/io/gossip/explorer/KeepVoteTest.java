@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Port;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -115,6 +116,42 @@ class KeepVoteTest {
             assertThat(cluster.counter(3)).isEqualTo(5);
             cluster.sleep(5);
             assertThat(cluster.status(0).voters()).hasSize(3).doesNotContain("m3");
+        });
+    }
+
+    @Test
+    void aWorkerThatWasAmongTheFirstVotersGivesWayToADurableMember() {
+        DurableCluster.run(cluster -> {
+            cluster.options.setDefaults("0.6");
+            startInMemory(cluster, 3);
+            cluster.start(0, 1);
+            cluster.awaitVoters(0, 3);
+            cluster.add(3, 5);
+
+            cluster.start(2);
+            cluster.await(() -> cluster.status(0).voters().equals(List.of("m0", "m1", "m2")));
+            cluster.stop(0, 1, 2);
+            cluster.member(3).kill();
+            cluster.start(0, 1);
+            assertThat(cluster.counter(0)).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void aWorkerDoesNotTakeTheVoteOfAFollowerThatHasLostEntries() {
+        run(true, cluster -> {
+            startInMemory(cluster, 3);
+            int follower = (cluster.leader(0) + 1) % 3;
+            cluster.host(follower).disk().copyTo(cluster.host(5));
+            cluster.add(0, 1);
+            cluster.sleep(1);
+            cluster.stop(follower);
+            cluster.host(5).disk().copyTo(cluster.host(follower));
+            cluster.start(follower);
+            cluster.sleep(10);
+
+            assertThat(cluster.status(3).voters()).containsExactly("m0", "m1", "m2");
+            assertThat(cluster.counter(follower)).isEqualTo(6);
         });
     }
 
