@@ -34,7 +34,7 @@ final class MemberSettings {
                 case ZONES -> options.setZone("zone-" + member % 3);
                 case FIXED_IDS ->
                     options.setNodeId("member-" + member).setGeneration(hasWrongClocks(scenario) ? start : null);
-                case SHORT_LEASE -> options.setLockLease(ofSeconds(3));
+                case SHORT_LEASE -> options.setLockLease(Trait.SHORTEST_LEASE);
                 case SMALL_DATAGRAMS -> options.setMaxDatagramBytes(1_232);
                 case MIXED_PROTOCOLS -> options.setProtocolVersion(PROTOCOLS.get(member % PROTOCOLS.size()));
                 case SPARSE_GOSSIP -> options.setFanout(2).setPushPauseMillis(50);

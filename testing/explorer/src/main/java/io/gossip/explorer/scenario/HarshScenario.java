@@ -78,7 +78,10 @@ final class HarshScenario extends RandomScenario {
                 nowMillis + random.nextLong(MIN_FAULT_PHASE_MILLIS, MAX_FAULT_PHASE_MILLIS) / (isBrief ? 2 : 1);
         while (nowMillis < endMillis && (!isBrief || scenario.steps().size() < BRIEF_STEPS)) {
             if (hasDisks() && !oneIn(3)) {
-                if (oneIn(5)) {
+                if (running.contains(restored) && oneIn(4)) {
+                    // The leader goes on, and remembers what the replica has acknowledged.
+                    scenario = scenario.kill(restored).restoreDisk(restored).start(restored).awaitReady(restored);
+                } else if (oneIn(5)) {
                     fillDisks();
                 } else {
                     outage(oneIn(3), false);

@@ -34,7 +34,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     public static Scenario of(long randomSeed) {
         RandomScenario generator =
                 randomSeed % 2 == 0 ? new OrdinaryScenario(randomSeed) : new HarshScenario(randomSeed);
-        return Autoscaler.addTo(Exits.addTo(generator.generate()));
+        return Autoscaler.addTo(Exits.addTo(Races.addTo(generator.generate())));
     }
 
     abstract Scenario generate();

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.scenario;
+import java.time.Duration;
 
 /** The ways in which a scenario can differ from default settings and the basic workload. */
 public enum Trait {
@@ -40,5 +41,8 @@ public enum Trait {
     /** Every second process that starts has them, as during a rolling update or its rollback. */
     MIXED_DEFAULTS,
     /** {@code quorum-recovery=available}, which may lose data. */
-    AVAILABLE_RECOVERY
+    AVAILABLE_RECOVERY;
+
+    /** The lease of {@link #SHORT_LEASE}. */
+    public static final Duration SHORTEST_LEASE = Duration.ofSeconds(3);
 }
