@@ -94,6 +94,9 @@ final class GroupTracker {
             committed = before.configuration(); // the only members that knew of a commit may have ended
         }
         RaftGroupMembers latest = newest(logs, RaftState::effectiveGroupMembers);
+        if (latest.getLogIndex() < committed.getLogIndex()) {
+            latest = committed; // only logs that have missed it are left
+        }
         Life leader = logs.stream()
                 .filter(log -> log.state().role() == RaftRole.LEADER)
                 .max(Comparator.comparingInt(log -> log.state().term()))

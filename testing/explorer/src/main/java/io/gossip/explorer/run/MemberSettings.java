@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
-import static java.time.Duration.ofSeconds;
-
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Scenario;

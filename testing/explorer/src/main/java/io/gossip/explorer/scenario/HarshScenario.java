@@ -80,7 +80,10 @@ final class HarshScenario extends RandomScenario {
             if (hasDisks() && !oneIn(3)) {
                 if (running.contains(restored) && oneIn(4)) {
                     // The leader goes on, and remembers what the replica has acknowledged.
-                    scenario = scenario.kill(restored).restoreDisk(restored).start(restored).awaitReady(restored);
+                    scenario = scenario.kill(restored)
+                            .restoreDisk(restored)
+                            .start(restored)
+                            .awaitReady(restored);
                 } else if (oneIn(5)) {
                     fillDisks();
                 } else {

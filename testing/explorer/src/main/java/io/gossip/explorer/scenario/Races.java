@@ -41,7 +41,9 @@ final class Races {
 
     /** Lets a holder return just as its lease ends, while a slow leader takes long to commit that end. */
     private static List<Step> returnAtExpiry(Scenario scenario, SplittableRandom random) {
-        long leaseMillis = (scenario.has(Trait.SHORT_LEASE) ? Trait.SHORTEST_LEASE : new GossipNodeOptions().getLockLease())
+        long leaseMillis = (scenario.has(Trait.SHORT_LEASE)
+                        ? Trait.SHORTEST_LEASE
+                        : new GossipNodeOptions().getLockLease())
                 .toMillis();
         long millis = leaseMillis + 2_000;
         return List.of(

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.scenario;
+
 import java.time.Duration;
 
 /** The ways in which a scenario can differ from default settings and the basic workload. */
