@@ -72,6 +72,10 @@ public final class Commands {
         if (voters.size() == 1 && !group.isSplit()) {
             return advice.replace(RESTART, restart) + legend;
         }
+        if (voters.isEmpty() && group.group() == null && advice.contains("--from")) {
+            return unaddressed + ". For example, " + restart + " --from FILE' restores a backup at that member"
+                    + legend;
+        }
         return unaddressed + ". For example, " + restart + "' keeps only the data of that member"
                 + (voters.isEmpty() ? "" : ", a voter of " + Explanation.name(String.valueOf(group.group()))) + legend;
     }

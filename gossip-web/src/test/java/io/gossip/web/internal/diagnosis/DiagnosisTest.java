@@ -168,6 +168,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void showsAMemberWithoutAGroupHowToRestore() {
+        String advice = NO_QUORUM + ", or pass a backup to --from";
+        GroupStatus none = new GroupStatus(null, null, List.of(), false, false, 0, advice, List.of());
+
+        assertThat(Commands.addressRestart(advice, none, members.get(0).identity(), members, "10.0.0.0:7380"))
+                .contains("--node m0 --from FILE'")
+                .doesNotContain("keeps only");
+    }
+
+    @Test
     void judgesAMemberByItsLatestGeneration() {
         members.set(5, member(5, "dead"));
         members.set(6, member(6, "dead"));
