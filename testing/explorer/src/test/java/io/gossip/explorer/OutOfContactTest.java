@@ -108,6 +108,25 @@ class OutOfContactTest {
     }
 
     @Test
+    void theSurvivorOfTwoServesBetweenFrequentPauses() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, new GossipNodeOptions());
+            Member survivor = members.get(0);
+            members.get(1).host().powerOff();
+            simulation.sleep(ofSeconds(90));
+            survivor.pause().endAfter(ofMillis(900));
+            Future<String> read = call(survivor, map -> map.get("session"));
+
+            while (!read.isComplete()) {
+                simulation.sleep(ofMillis(1_400));
+                survivor.pause().endAfter(ofMillis(900));
+            }
+
+            assertThat(simulation.await(read)).isEqualTo("old");
+        });
+    }
+
+    @Test
     void resumedMembersSoonStopRoutingToAWorkerThatWasLostMeanwhile() {
         Scenario scenario = Scenario.of(1, 2, Seeds.NAME)
                 .with(Trait.FULL_WORKLOAD)

@@ -48,7 +48,7 @@ public final class MapReplicator {
     /** The time after a pause in which a peer can report that it has become ready, or that it is back. */
     private static final long NOTICE_MILLIS = 1_000;
 
-    /** The time after a pause in which gossip must revive a peer that has shown itself. It leaves time to catch up with that peer. */
+    /** The longest wait for gossip to revive a peer, over one pause or several. It leaves time to catch up with that peer. */
     private static final long REVIVAL_MILLIS = 3_000;
 
     private static final long HEARTBEAT_MILLIS = 1_000;
@@ -557,8 +557,8 @@ public final class MapReplicator {
 
     private void checkResync(long now) {
         boolean awaitsNotice = now - resumedAtMillis < NOTICE_MILLIS;
-        boolean awaitsRevival = refusedAtMillis >= resumedAtMillis && now - resumedAtMillis < REVIVAL_MILLIS;
-        if ((awaitsNotice || awaitsRevival) && environment.callSilentPeers()) {
+        boolean mayReturn = awaitsNotice || refusedAtMillis >= resumedAtMillis;
+        if (mayReturn && now - resyncStartMillis < REVIVAL_MILLIS && environment.callSilentPeers()) {
             return;
         }
         List<NodeIdentity> remaining = status.peersToCatchUpWith(awaitsNotice);
