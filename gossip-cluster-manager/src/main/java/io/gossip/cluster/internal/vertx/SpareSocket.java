@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.vertx;
 
-import io.gossip.transport.internal.vertx.Sockets;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -36,10 +35,12 @@ final class SpareSocket {
             socket.handler(pong -> context.setTimer(
                     graceMillis(monotonicMillis.getAsLong() - startMillis),
                     timer -> won.tryComplete(new Winner(socket, pong))));
-            socket.write(ping);
+            if (!won.future().isComplete()) {
+                socket.write(ping);
+            }
             won.future().onFailure(lost -> {
                 socket.exceptionHandler(discarded -> {}); // Vert.x would log the failed write
-                Sockets.abort(socket);
+                socket.close(); // the peer would log a reset as an error
             });
         });
     }
