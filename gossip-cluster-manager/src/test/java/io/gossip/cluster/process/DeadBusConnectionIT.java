@@ -143,6 +143,19 @@ class DeadBusConnectionIT {
     }
 
     @Test
+    void aConnectionThatIsNeverPingedHoldsNoMessage() {
+        bus.setClusterPingInterval(Long.MAX_VALUE);
+        Vertx sender = start();
+        start().eventBus()
+                .consumer("work", message -> message.reply("!"))
+                .completion()
+                .await();
+        awaitReply(sender);
+
+        assertThat(sender.eventBus().request("work", "?").await().body()).isEqualTo("!");
+    }
+
+    @Test
     void aQueuedMessageDoesNotKeepItsBody() {
         bus.setClusterPingInterval(3_600_000);
         Vertx sender = start();

@@ -220,7 +220,7 @@ final class BusConnection {
         return !awaitsPong
                 && !writer.isHeld()
                 && account.bytes() == 0
-                && monotonicMillis() - lastTrafficMillis > pingMillis + OVERDUE_MILLIS;
+                && monotonicMillis() - lastTrafficMillis - OVERDUE_MILLIS > pingMillis;
     }
 
     /** The lock keeps a hold from beginning after the ping that would end it. */
