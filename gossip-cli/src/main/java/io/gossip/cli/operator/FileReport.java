@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands print about a backup or a Raft log that they have checked. It has no name, key or value.
+ * The printed summary of a backup or a Raft log that a command has checked. It has no name, key or value.
  *
  * @param clusterId its cluster, or null if that is unknown
  * @param millis when the backup was taken, or the log was last written

@@ -94,7 +94,7 @@ public record ServingMembers(List<Peer> others) {
     }
 
     /**
-     * What a member has acknowledged this member's join with. It names only the members that are joining.
+     * Another member's acknowledgement of this member's join. It names only the members that are joining.
      *
      * @param unnamed the number of members that it sees and does not name, including itself
      * @param seesLite whether that number includes lite members

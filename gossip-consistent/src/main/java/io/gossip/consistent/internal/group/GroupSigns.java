@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member without a group has found out about the existence of one.
+ * The evidence of an existing group that a member without one has found.
  *
  * @param isDeclared whether {@code existing-group} says that there is one
  * @param isAnnounced whether a member that may still be running has announced a group

@@ -47,7 +47,7 @@ final class BootstrapGate {
     private static final long TURN_MILLIS = 10_000;
 
     /**
-     * What the gate decides on.
+     * The inputs of the gate's decision.
      *
      * @param diskFault what is wrong with this member's {@code consistent-data-dir}, or null
      * @param keptGroup a group whose voters keep their votes, according to a member that may have ended, or null

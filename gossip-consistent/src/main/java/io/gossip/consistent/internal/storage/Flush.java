@@ -30,7 +30,7 @@ final class Flush {
 
     long bytes;
 
-    /** What is done with the retired logs at the end. */
+    /** The action on the retired logs at the end. */
     @Nullable
     Cleanup cleanup;
 

@@ -6,7 +6,7 @@ import io.gossip.explorer.check.Findings;
 import io.gossip.explorer.history.Life;
 
 /**
- * What one process announces about itself, and what the others conclude from it. They hand data and votes only to a member that serves, and
+ * The announcements of one process about itself, and what the others conclude from it. They hand data and votes only to a member that serves, and
  * bootstrap or recover a group if its voters have certainly ended.
  */
 public final class LifeCycleInvariants {

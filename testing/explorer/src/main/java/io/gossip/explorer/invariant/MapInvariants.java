@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * the write as removed, and make the other members drop it too.
  */
 public final class MapInvariants {
-    /** What a process has of the key, and the writes that it claims to have seen. */
+    /** A process's version of the key, and the writes that it claims to have seen. */
     public record Copy(Life life, @Nullable VersionedMapEntry entry, VersionVector seen) {}
 
     private final String key;

@@ -17,7 +17,7 @@ public final class ReplicaInvariants {
     static final int FINGERPRINT_INTERVAL = 32;
 
     /**
-     * What a successful reply to a request must cover.
+     * The state that a successful reply to a request must cover.
      *
      * @param committed the group's commit index when the request arrived
      * @param term the replica's term at that time

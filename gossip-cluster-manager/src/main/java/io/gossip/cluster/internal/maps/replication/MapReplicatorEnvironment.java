@@ -21,7 +21,7 @@ public interface MapReplicatorEnvironment {
     /** {@return whether a member can read {@link ReplicationMessage.Floors}} */
     boolean acceptsFloors(NodeIdentity peer);
 
-    /** Asks the members that may be serving out of contact for a sign of life; {@return whether there are any} */
+    /** Probes the members that may be serving out of contact; {@return whether there are any} */
     boolean callSilentPeers();
 
     /** Reports that writes stopped waiting for a member, because it did not acknowledge them in time. */
