@@ -74,6 +74,7 @@ public final class DirectoryStore implements MemberStore {
             return List.of();
         }
         DirectoryPeers recalled = new DirectoryPeers(self, hasSeeds, storedPeers, contact);
+        storedPeers = List.of();
         peers = recalled;
         return recalled.areWithheld() ? List.of(new MemberRecord.PeersKnown(List.of())) : List.of();
     }
