@@ -152,12 +152,15 @@ public final class DurableMember {
 
         private final List<Future<Void>> writes = new CopyOnWriteArrayList<>();
         private final AtomicLong slowestNanos = new AtomicLong();
-        private long timer;
+        private volatile boolean hasEnded;
 
         long begin(JsonObject command) {
             String value = "y".repeat(command.getInteger("bytes"));
             int keys = command.getInteger("keys");
-            timer = vertx.setPeriodic(INTERVAL_MILLIS, id -> {
+            vertx.setPeriodic(INTERVAL_MILLIS, id -> {
+                if (hasEnded) {
+                    return;
+                }
                 long begin = System.nanoTime();
                 writes.add(map.put("key" + writes.size() % keys, value)
                         .andThen(ended -> slowestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max)));
@@ -167,7 +170,7 @@ public final class DurableMember {
 
         /** {@return the number of writes, once all have ended} */
         long end() {
-            vertx.cancelTimer(timer);
+            hasEnded = true;
             vertx.timer(INTERVAL_MILLIS).await(); // the timer's handler may be running
             Future.join(writes).otherwiseEmpty().await();
             return writes.size();
