@@ -2,6 +2,7 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
+import static io.gossip.explorer.Expect.violates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
@@ -11,6 +12,7 @@ import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.transport.QuorumRecovery;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +26,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The loss of several members at once, and the settings that are meant for it. The checkers excuse much here, so the tests ask for more. */
 @Tag("slow")
 class VoterLossScenarioTest {
+    /** An open fault, which the known limits of the manual state. */
+    @Test
+    void aStopJustAfterTheLeaderWasBlockedCostsTheQuorum() {
+        violates(
+                Scenario.of(1, 3, Seeds.PLAIN_NODE)
+                        .with(Trait.NO_LIFE_LINE)
+                        .with(Trait.NEW_DEFAULTS)
+                        .with(Trait.AVAILABLE_RECOVERY)
+                        .startAll()
+                        .sleep(6_000)
+                        .blockPeerPort(Scenario.LEADER, 60_000)
+                        .sleep(66)
+                        .stop(1)
+                        .awaitEnd(1)
+                        .sleep(5_000),
+                Checker.QUORUM);
+    }
+
     /** Of four members, three are voters. So with members 1 and 2, or 3 and 4, the quorum is lost. */
     private static List<Outcome> killEachHalf(Runner.Settings settings) {
         Scenario cluster = Scenario.of(1, 4, Seeds.ALL).startAll().sleep(10_000);
