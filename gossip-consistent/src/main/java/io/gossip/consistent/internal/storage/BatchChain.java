@@ -26,7 +26,7 @@ final class BatchChain {
         return headerChecksum;
     }
 
-    /** {@return all that precedes the first batch, without valid marks} The chain begins anew. */
+    /** {@return all that precedes the first batch, without valid marks} This begins a new chain. */
     ByteBuffer header(long magic, long salt) {
         ByteBuffer header =
                 ByteBuffer.allocate(FIRST_BATCH).putLong(magic).putInt(FORMAT).putLong(salt);
@@ -34,7 +34,7 @@ final class BatchChain {
         return header.putInt(headerChecksum).clear();
     }
 
-    /** {@return whether a header that was read is valid} The chain begins anew. */
+    /** {@return whether a header that was read is valid} This begins a new chain. */
     boolean acceptHeader(ByteBuffer header) {
         begin(header);
         return headerChecksum == header.getInt(HEADER_BYTES);
