@@ -103,6 +103,7 @@ class SiteIT {
         browser.click(".md-tabs a[href*='javadoc']");
 
         browser.awaitText("main", "io.gossip.consistent");
+        browser.awaitText("main", "io.gossip.junit");
     }
 
     private void open(Path page) {
