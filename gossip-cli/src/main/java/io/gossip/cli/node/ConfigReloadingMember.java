@@ -88,7 +88,9 @@ final class ConfigReloadingMember {
         Promise<GossipServer> started = Promise.promise();
         SighupHandler.install(() -> {
             LOG.info("Received SIGHUP, reloading the configuration");
-            started.future().compose(server -> reload(vertx, server)).onFailure(this::logRejection);
+            started.future()
+                    .compose(server -> reload(vertx, server))
+                    .onFailure(failure -> logRejection(lifecycle, failure));
         });
         Supplier<Future<JsonObject>> byHttp = () -> started.future().compose(server -> reloadByHttp(vertx, server));
         return lifecycle
@@ -98,7 +100,7 @@ final class ConfigReloadingMember {
                     running.serviceWarning(server.node().self().gossipAddress()).ifPresent(LOG::warn);
                     ReloadHealth.attach(server.node(), this::rejected);
                     started.complete(server);
-                    startPolling(vertx, server);
+                    startPolling(lifecycle, server);
                 });
     }
 
@@ -133,14 +135,14 @@ final class ConfigReloadingMember {
         return FailureMessageFormatter.brief(ErrorMessageSecretRedactor.of(FailureMessageFormatter.reason(failure)));
     }
 
-    private void startPolling(Vertx vertx, GossipServer server) {
+    private void startPolling(InProcessMemberRunner lifecycle, GossipServer server) {
         if (files.isEmpty()) {
             return;
         }
-        TimerHandleFactory.setPeriodic(vertx, pollIntervalMillis, timer -> {
+        TimerHandleFactory.setPeriodic(lifecycle.vertx(), pollIntervalMillis, timer -> {
             if (polling.compareAndSet(false, true)) {
                 try {
-                    poll(vertx, server);
+                    poll(lifecycle, server);
                 } catch (RejectedExecutionException closing) {
                     timer.cancel(); // Vert.x is closing, and stops its workers before its timers
                 }
@@ -148,10 +150,11 @@ final class ConfigReloadingMember {
         });
     }
 
-    private void poll(Vertx vertx, GossipServer server) {
+    private void poll(InProcessMemberRunner lifecycle, GossipServer server) {
+        Vertx vertx = lifecycle.vertx();
         vertx.executeBlocking(() -> watch.hasChanged(files))
                 .compose(changed -> changed ? reload(vertx, server) : Future.succeededFuture())
-                .onFailure(this::logRejection)
+                .onFailure(failure -> logRejection(lifecycle, failure))
                 // The cause may be a file that is not watched, such as a certificate that has not arrived yet.
                 .onFailure(failure -> watch.retry())
                 .<Void>mapEmpty()
@@ -244,7 +247,10 @@ final class ConfigReloadingMember {
         return lastLoggedError == null ? List.of() : List.of("the configuration or a token file");
     }
 
-    private void logRejection(Throwable failure) {
+    private void logRejection(InProcessMemberRunner lifecycle, Throwable failure) {
+        if (lifecycle.isStopping()) {
+            return; // The stop has interrupted the reload, so there is no error to correct.
+        }
         String error = brief(failure);
         if (!error.equals(lastLoggedError)) {
             lastLoggedError = error;

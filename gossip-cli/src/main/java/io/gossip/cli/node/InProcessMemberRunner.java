@@ -112,6 +112,10 @@ final class InProcessMemberRunner {
         return stopping;
     }
 
+    synchronized boolean isStopping() {
+        return stopped != null;
+    }
+
     /** Completes without a Vert.x context, because a context runs no more handlers once Vert.x has closed. */
     private Future<Void> started() {
         Promise<Void> started = Promise.promise();
