@@ -30,10 +30,42 @@ import org.jspecify.annotations.Nullable;
  * fails to start releases the lock and backs off. A member that loses its lease stops its instance and queues again. {@link
  * ConsistentData#singletons()} reports who runs it.
  *
- * <p>The locks that a stopped instance still holds are {@linkplain GossipLock#lost lost}. They are released one lease after its event
- * loops have responded and its blocking tasks have ended. {@link #setKeepLocks} turns that off.
- *
  * <p><b>Threads:</b> configure it on one thread, before it is deployed.
+ *
+ * <h2>Locks of a stopped instance</h2>
+ *
+ * <p>An instance owns the locks that were requested on the contexts of its verticle and the descendants, even if it passes them on.
+ * When it has stopped, has failed to start or has exceeded a time limit, the locks that it still holds are {@linkplain GossipLock#lost
+ * lost}, and its waiting requests fail. The member releases those locks one lease after the instance's event loops have responded and
+ * its blocking tasks have ended. {@link #setKeepLocks} turns that off.
+ *
+ * <p>The member sees only some work of a stopped instance: tasks that run on a worker thread of Vert.x, or wait in the verticle's worker
+ * pool. It does not keep the locks for your own threads, pending requests, {@code vertx.timer()}, or tasks that are still queued in a
+ * shared {@code WorkerExecutor}. Protect those with the lock's fencing token, which {@code getLock} provides and {@code withLock} does
+ * not.
+ *
+ * <p>If the work has not ended after a lease, the member keeps the locks and reports the problem {@code orphaned_locks}. It does the same
+ * if it cannot tell whether the tasks have ended. That happens with a full worker pool, with virtual threads, and on the module path
+ * without {@code --add-opens io.vertx.core/io.vertx.core.impl=io.gossip.consistent}.
+ *
+ * <p>New requests on the context of a stopped instance are accepted, whatever the setting of {@link #setKeepLocks}, and the first one
+ * logs a warning. The member does not release those locks for you.
+ *
+ * <h2>Child verticles</h2>
+ *
+ * <p>Children stop before their parent, so they count against the stop timeout and the stop margin. A child whose {@code stop()} fails
+ * is logged, and the others still stop in order. A {@code KeyedBus} consumer is such a child. In a partition it waits for longer than
+ * the default margin, so the singleton's {@code stop()} has no time to finish. The same holds for any child with a clustered consumer
+ * while the node's event loop is stalled.
+ *
+ * <p>When either limit has passed, the member logs a warning and releases the lock. It calls each {@code stop()} that has not been
+ * called yet, and closes the timers, consumers and servers of the verticle and its descendants without waiting for any {@code stop()}.
+ * A child that never stops still blocks the {@code close()} of a clustered Vert.x, as any verticle does.
+ *
+ * <h2>A slow start</h2>
+ *
+ * <p>A {@code start()} that does not block has no time limit, and the lock is held while it runs. A member that shuts down meanwhile
+ * waits for {@code start()} and then calls {@code stop()}, both within the stop timeout.
  */
 public final class ClusterSingleton extends VerticleBase {
     /** The name is part of a gossip key, which must fit into the smallest datagram. */
@@ -125,6 +157,10 @@ public final class ClusterSingleton extends VerticleBase {
      * Work on a worker or a virtual thread does not count, nor do the event loops of child verticles.
      * The limit also applies to the time that a worker verticle waits for a free thread before its {@code start()}.
      *
+     * <p>While the loop is blocked, the member is listed as failed for every singleton that it does not run. Rebalancing moves none
+     * to it, and it comes last in a failover. {@code System.exit} in a singleton blocks its loop too: the singleton moves at this
+     * limit at the latest, and {@link io.gossip.transport.ShutdownHook} ends the process at its own limit.
+     *
      * @param limit 1 s to 1 day, or {@link GossipNodeOptions#NEVER}; by default {@code singleton-max-blocked-time}, which is 60 s
      * @return this singleton
      * @throws IllegalArgumentException if the limit is out of range
@@ -145,6 +181,10 @@ public final class ClusterSingleton extends VerticleBase {
      * verticle. Use it if the singleton passes locks on, or shares futures with verticles that take locks: the handlers of a future
      * run on the context that created it, so their locks count as the singleton's, and would be released while they are in use.
      * In return, a lock that the instance never releases stays held until this member leaves or loses its lease.
+     *
+     * <p>Suppose that a shared service caches the future of {@code getAsyncMap}, and that the singleton calls it first. Without this
+     * setting, a lock that any verticle requests in a handler of that future is released after the singleton stops. With it, the
+     * lock stays held, and its {@link GossipLock#lost} does not complete.
      *
      * @param keep by default false. It does not affect the lock that decides which member runs the singleton
      * @return this singleton

@@ -29,6 +29,28 @@ import org.junit.jupiter.api.parallel.Resources;
  *
  * <p><b>Threads:</b> the method runs on a thread of its own, together with all members. With JUnit's parallel execution, its class runs
  * alone.
+ *
+ * <h2>Failed assertions in members</h2>
+ *
+ * <p>An assertion that fails in a member fails the test, even if a logger, an exception handler, a route or a future hides the error.
+ * To expect one, call {@link TestCluster#awaitFailure}. The kit also accepts a failed assertion in these cases:
+ *
+ * <ul>
+ * <li>Test code <em>checks</em> it: an assertion, a condition of {@code await} or {@code VertxTestContext.failing} reads the error, its
+ *     message, a collection that holds it, or the future's {@code failed()} or {@code cause()}. An error in a formatted message, or in
+ *     AssertJ's {@code as}, counts as checked. So does a {@code failed()} that you store just before an unrelated assertion.
+ * <li>Test code recovers from it, as a retry does with {@code recover}, {@code otherwiseEmpty} or {@code exceptionally}.
+ * </ul>
+ *
+ * <p>Logging or storing the error is not a check. Neither is Mockito's {@code verify}, a condition such as {@code succeeded() ||
+ * failed()}, or a check of a flag, a counter or a reply that a handler has set. An {@link AssertionError} that is logged to the timeline
+ * as an exception fails the test at once, even if the test expects it.
+ *
+ * <p>While a failed assertion is unchecked, the kit iterates over the JDK collections that your assertions read. It finds no error in a
+ * collection of more than 10,000 elements.
+ *
+ * <p>The kit does not watch other threads, such as those of your own executor, or a {@code CompletionStage} chain that a constructor
+ * builds. On a JVM that allows no Java agent, only assertions that reach the timeline fail a test.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -56,6 +78,10 @@ public @interface ClusterTest {
      * {@return whether the test, the application and its libraries get the time of {@link TestCluster#clock} when they read the system
      * clock} That covers {@code System.currentTimeMillis()}, {@code System.nanoTime()}, {@code new Date()}, and the system clocks and
      * {@code now} methods of {@code java.time}. Other threads and the code of the JDK keep the real time.
+     *
+     * <p>It also covers the method references {@code System::currentTimeMillis}, {@code System::nanoTime} and {@code Instant::now},
+     * unless they were created before the first such test in the JVM. Lambdas have no such limits. On a JVM that allows no Java agent,
+     * the test fails at once.
      */
     boolean virtualClock() default false;
 }
