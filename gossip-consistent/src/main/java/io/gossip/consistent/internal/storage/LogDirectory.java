@@ -160,6 +160,7 @@ final class LogDirectory implements Closeable {
             try (Disk.File file = disk.open(next, Disk.Mode.WRITE)) {
                 file.force();
             }
+            disk.forceDirectory(directory); // or a power cut could undo the retirement, but keep this renaming
             disk.rename(next, path);
         }
         disk.delete(next);

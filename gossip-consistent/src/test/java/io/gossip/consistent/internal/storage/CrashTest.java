@@ -221,6 +221,30 @@ class CrashTest {
         }
     }
 
+    @Test
+    void aPowerCutWhileAStartFinishesAReplacementKeepsTheRetiredLog() throws IOException {
+        CrashingDisk disk = new CrashingDisk();
+        Life life = new Life(disk, seed);
+        life.beginGroup();
+        life.rig.settle();
+        disk.hook = name -> {
+            if (disk.list(JournalRig.DIRECTORY).contains("raft.log.retired-g0-1")) {
+                throw new IOException("Input/output error");
+            }
+        };
+        life.beginGroup();
+        life.rig.close();
+        assertThat(disk.list(JournalRig.DIRECTORY)).containsExactly("raft.log.next", "raft.log.retired-g0-1");
+
+        Random cuts = new Random(seed);
+        disk.hook = name -> {
+            for (int cut = 0; cut < 10 && !name.equals("read"); cut++) {
+                life.check(disk.afterPowerCut(cuts));
+            }
+        };
+        assertThat(life.check(disk)).isEqualTo(2);
+    }
+
     private static void failAtZero(int[] countdown) throws IOException {
         if (countdown[0]-- == 0) {
             throw new IOException("No space left on device");
