@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -143,10 +144,13 @@ class RecoveryPageIT {
         start(0, 1, 2);
         await("healthy");
         assertThat(count()).isZero();
-        String leader = Objects.requireNonNull(status(0).leader());
-        int at = Integer.parseInt(leader.substring("shop-".length()));
-        Files.copy(backups.resolve(BACKUP), directory(at).resolve(BACKUP));
-        run("restore", at);
+        String empty = status(0).group();
+        for (int member : running.keySet()) { // the leader may change at any time
+            Files.copy(backups.resolve(BACKUP), directory(member).resolve(BACKUP));
+        }
+        run("restore", this::leader);
+        // The other voters continue the empty group until they hear of the new one.
+        Waiting.until(() -> !Objects.equals(status(0).group(), empty), () -> status(0));
         await("healthy");
         assertThat(count()).isEqualTo(7);
     }
@@ -215,6 +219,12 @@ class RecoveryPageIT {
         return result(data(member).status());
     }
 
+    private int leader() {
+        String leader = status(0).leader();
+        assertThat(leader).as("the leader").isNotNull();
+        return Integer.parseInt(Objects.requireNonNull(leader).substring("shop-".length()));
+    }
+
     /** Waits until each member is a voter with the whole log, so that the next fault loses only what it is meant to. */
     private void awaitThreeVoters() {
         Waiting.untilPasses(TIMEOUT, () -> {
@@ -243,14 +253,14 @@ class RecoveryPageIT {
     }
 
     private void run(String name) {
-        run(name, 0);
+        run(name, () -> 0);
     }
 
     /** Runs a command at a member in place of {@code shop-0}. Only a refusal, which changes nothing, is repeated. */
-    private void run(String name, int at) {
+    private void run(String name, IntSupplier at) {
         Result[] last = new Result[1];
         Waiting.untilAsserted(TIMEOUT, Duration.ofMillis(250), () -> {
-            last[0] = execute(name, at);
+            last[0] = execute(name, at.getAsInt());
             assertThat(last[0].status).as(last[0].text).isZero();
         });
         check(name, last[0]);

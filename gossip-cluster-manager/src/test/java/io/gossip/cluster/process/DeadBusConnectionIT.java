@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -104,7 +105,6 @@ class DeadBusConnectionIT {
         useSecret(hasSecret, directory);
         bus.setClusterPingInterval(2_000);
         List<Throwable> unhandled = new CopyOnWriteArrayList<>();
-        Vertx sender = start().exceptionHandler(unhandled::add);
         Vertx consumer = start();
         putBehindRelay(GossipClusterManager.of(consumer));
         List<Object> received = new CopyOnWriteArrayList<>();
@@ -116,16 +116,34 @@ class DeadBusConnectionIT {
                 .completion()
                 .await();
 
+        Waiting.until(
+                () -> {
+                    received.clear();
+                    return sendAroundAStall(start().exceptionHandler(unhandled::add));
+                },
+                () -> "no reply has arrived before the first ping");
+
+        assertThat(received).containsExactly(1, 2, 3);
+        assertThat(unhandled).isEmpty();
+    }
+
+    /** {@return false, without a stall, if the first reply was so late that a ping may be under way} Such a ping is not overdue. */
+    private boolean sendAroundAStall(Vertx sender) {
+        long firstPingNanos = System.nanoTime()
+                + Duration.ofMillis(bus.getClusterPingInterval()).toNanos();
+        AtomicBoolean hasStalled = new AtomicBoolean();
         sender.deployVerticle(context -> sender.eventBus().request("work", 1).compose(reply -> {
+                    if (System.nanoTime() - firstPingNanos >= 0) {
+                        return Future.succeededFuture();
+                    }
+                    hasStalled.set(true);
                     relayed.forEach(NetSocket::pause);
                     block(Duration.ofMillis(2_800));
                     sender.eventBus().send("work", 2);
                     return sender.eventBus().request("work", 3);
                 }))
                 .await();
-
-        assertThat(received).containsExactly(1, 2, 3);
-        assertThat(unhandled).isEmpty();
+        return hasStalled.get();
     }
 
     private static void block(Duration time) {
