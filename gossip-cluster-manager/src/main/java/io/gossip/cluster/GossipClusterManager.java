@@ -424,10 +424,10 @@ public class GossipClusterManager implements ClusterManager {
         }
     }
 
-    private UnsupportedOperationException unavailable(String feature) {
+    private RuntimeException unavailable(String feature) {
         return isActive()
                 ? ConsistentDataUnavailableErrors.notEnabled(feature)
-                : new UnsupportedOperationException("Cannot use " + feature + ". " + ClusterManagerLookup.NOT_JOINED);
+                : new IllegalStateException("Cannot use " + feature + ". " + ClusterManagerLookup.NOT_JOINED);
     }
 
     private ClusterManagerRuntime joined() {

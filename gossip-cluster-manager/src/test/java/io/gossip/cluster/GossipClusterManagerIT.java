@@ -119,6 +119,19 @@ class GossipClusterManagerIT {
     }
 
     @Test
+    void failsLocksAndCountersLikeMapsAfterTheLeave() {
+        int port = FreePorts.next();
+        Vertx vertx = start("n", port, port);
+        Waiting.result(Future.<Void>future(GossipClusterManager.of(vertx)::leave));
+
+        assertThat(List.of(
+                        vertx.sharedData().withLock("l", Future::succeededFuture),
+                        vertx.sharedData().getCounter("c"),
+                        vertx.sharedData().getAsyncMap("m")))
+                .allSatisfy(result -> assertThat(Waiting.failure(result)).isInstanceOf(IllegalStateException.class));
+    }
+
+    @Test
     void rejectsHighAvailabilityAtTheStart() {
         int port = FreePorts.next();
         GossipNodeOptions options = new GossipNodeOptions().setListenAddress("127.0.0.1:" + port);
