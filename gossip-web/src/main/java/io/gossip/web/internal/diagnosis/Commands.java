@@ -72,7 +72,7 @@ public final class Commands {
         if (voters.size() == 1 && !group.isSplit()) {
             return advice.replace(RESTART, restart) + legend;
         }
-        if (voters.isEmpty() && group.group() == null && advice.contains("--from")) {
+        if (group.group() == null) { // the member knows no group, so there is no data to keep
             return unaddressed + ". For example, " + restart + " --from FILE' restores a backup at that member"
                     + legend;
         }

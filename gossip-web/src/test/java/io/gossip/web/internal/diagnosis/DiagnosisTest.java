@@ -169,10 +169,9 @@ class DiagnosisTest {
 
     @Test
     void showsAMemberWithoutAGroupHowToRestore() {
-        String advice = NO_QUORUM + ", or pass a backup to --from";
-        GroupStatus none = new GroupStatus(null, null, List.of(), false, false, 0, advice, List.of());
+        GroupStatus none = new GroupStatus(null, null, List.of(), false, false, 0, NO_QUORUM, List.of());
 
-        assertThat(Commands.addressRestart(advice, none, members.get(0).identity(), members, "10.0.0.0:7380"))
+        assertThat(Commands.addressRestart(NO_QUORUM, none, members.get(0).identity(), members, "10.0.0.0:7380"))
                 .contains("--node m0 --from FILE'")
                 .doesNotContain("keeps only");
     }
