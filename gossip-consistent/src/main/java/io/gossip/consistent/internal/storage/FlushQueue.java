@@ -97,7 +97,7 @@ final class FlushQueue {
         if (pending != null) {
             return pending;
         }
-        long salt = salts.nextLong();
+        long salt = nextSalt();
         Flush flush = new Flush(records -> files.append(records, salt));
         if (isOpen()) {
             pending = flush;
@@ -124,7 +124,7 @@ final class FlushQueue {
     /** Queues a {@linkplain LogDirectory#replace new log}, which all output waits for. */
     void replace(List<StoredRecord> records, @Nullable String formerGroup) {
         abandonCheckpoint();
-        long salt = salts.nextLong();
+        long salt = nextSalt();
         Flush flush = next();
         flush.continueWith(all -> files.replace(all, salt, formerGroup), records);
         flush.lowestIndex = 0;
@@ -143,7 +143,7 @@ final class FlushQueue {
     void checkpoint(List<StoredRecord> records) {
         Checkpoint begun = new Checkpoint();
         checkpoint = begun;
-        long salt = salts.nextLong();
+        long salt = nextSalt();
         submit(wiring.checkpointer(), () -> checkpoint = null, () -> {
             Draft draft = files.prepareCheckpoint(records, salt);
             return () -> {
@@ -319,6 +319,11 @@ final class FlushQueue {
             }
         });
         return result;
+    }
+
+    /** {@return the salt for the header of a new file} */
+    long nextSalt() {
+        return salts.nextLong();
     }
 
     /** {@return the wiring of a later queue, whose files must get other headers} */

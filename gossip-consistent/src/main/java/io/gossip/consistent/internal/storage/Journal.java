@@ -156,7 +156,7 @@ public final class Journal {
      */
     public CompletableFuture<Opened> reopen() {
         Wiring wiring = queue.nextWiring();
-        long salt = queue.nextWiring().randomSeed();
+        long salt = queue.nextSalt();
         CompletableFuture<Opened> opened = queue.close()
                 .thenCompose(closed ->
                         queue.call(files -> load(files, same -> same.reload(wiring.nanoTime(), salt), wiring, latest)));
