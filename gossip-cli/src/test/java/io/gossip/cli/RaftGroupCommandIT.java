@@ -115,7 +115,7 @@ final class RaftGroupCommandIT {
         assertThat(group("backup").err()).contains("no consistent-data-dir");
 
         await(two.abort());
-        await("it fails", () -> group("status").err().contains("no majority"));
+        await("the outage has lasted", () -> group("status").err().contains("gossip group restart"));
         assertThat(group("counters").err()).contains("may be out of date", "no majority");
         await(one.reconfigure(one.options().setPhiThreshold(8)));
         await("it names the live voter", () -> group("status").out().contains("live:    one\n"));

@@ -138,6 +138,22 @@ class DurableGroupTest {
     }
 
     @Test
+    void aMemberThatHasLostItsDiskNamesTheVoterThatKnowsTheMissingOnes() {
+        DurableCluster.run(cluster -> {
+            cluster.form(3);
+            cluster.powerOff(1, 2);
+            cluster.host(1).disk().wipe();
+            cluster.launch(1, 1);
+            cluster.await(() -> cluster.member(1).ready().succeeded());
+            cluster.sleep(6);
+
+            assertThat(cluster.status(1).voters()).containsExactly("m0");
+            assertThat(cluster.status(1).trouble()).contains("lists only the live voters", "ask m0.");
+            assertThat(cluster.status(0).trouble()).contains("consistent-data-dir of m1, m2.");
+        });
+    }
+
+    @Test
     void aPairWaitsForADirectoryAlthoughItsAddressWasTaken() {
         DurableCluster.run(cluster -> {
             cluster.form(2);

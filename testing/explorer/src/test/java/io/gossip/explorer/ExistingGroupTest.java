@@ -40,7 +40,7 @@ class ExistingGroupTest {
             Future<Long> invoice =
                     cluster.submit(0, data -> data.counter("counter").incrementAndGet());
             cluster.await(invoice::isComplete);
-            assertThat(invoice.cause()).hasMessageContaining("existing-group");
+            assertThat(invoice.cause()).hasMessageContaining("existing-group").hasMessageNotContaining("--allow-empty");
 
             cluster.stop(0, 1);
             cluster.options.setConsistentDataDir(DurableCluster.DIRECTORY);

@@ -91,8 +91,10 @@ class VoterLossScenarioTest {
                             && operation.invoked > recovery.healed() + 5_000
                             && operation.returned < recovery.operatorActed())
                     .isNotEmpty()
-                    .allSatisfy(operation ->
-                            assertThat(operation.failure).contains("quorum-recovery", "gossip group restart"));
+                    .allSatisfy(operation -> assertThat(operation.failure)
+                            .contains("gossip group status")
+                            .doesNotContain("gossip group restart"));
+            assertThat(recovery.trouble()).contains("quorum-recovery", "gossip group restart");
             assertKeepsEarlyDataAndRaisesTokens(outcome);
         });
     }

@@ -128,7 +128,6 @@ public final class RaftGroupClient {
     private final ClientSessionLease lease;
     private final LongConsumer sessionListener;
     private final Supplier<String> bootstrapStatus;
-    private final Supplier<String> remedy;
     private final LeaderLocator locator;
     private final Deque<Call<?>> queue = new ArrayDeque<>();
     /** By request number, in ascending order. */
@@ -157,7 +156,6 @@ public final class RaftGroupClient {
      *
      * @param sessionListener is given the id of a session that has ended, before the calls of that session fail
      * @param bootstrapStatus explains why there is no group yet, for the calls that time out before the bootstrap
-     * @param remedy says what to do about a missing quorum
      */
     public RaftGroupClient(
             String self,
@@ -165,15 +163,13 @@ public final class RaftGroupClient {
             BiConsumer<RaftMessageRoute, ConsistentDataMessage> sender,
             ClientSessionLease lease,
             LongConsumer sessionListener,
-            Supplier<String> bootstrapStatus,
-            Supplier<String> remedy) {
+            Supplier<String> bootstrapStatus) {
         this.self = self;
         this.environment = environment;
         this.sender = sender;
         this.lease = lease;
         this.sessionListener = sessionListener;
         this.bootstrapStatus = bootstrapStatus;
-        this.remedy = remedy;
         this.locator = new LeaderLocator(self, environment, this::probe);
     }
 
@@ -480,7 +476,7 @@ public final class RaftGroupClient {
     public void endSilentSession(long millis) {
         long abandoned = session;
         if (abandoned != 0 && silentMillis > millis) {
-            endSession(abandoned, RaftFailureMessages.noQuorum(false, remedy.get()));
+            endSession(abandoned, RaftFailureMessages.noQuorum(false));
             submit(new EndSession(abandoned), NO_TIMEOUT);
         }
     }
@@ -542,7 +538,7 @@ public final class RaftGroupClient {
                     : new IllegalStateException(RaftFailureMessages.SLOW_UNKNOWN_OUTCOME);
         }
         return new IllegalStateException(
-                group.isEmpty() ? bootstrapStatus.get() : RaftFailureMessages.noQuorum(isCertain, remedy.get()));
+                group.isEmpty() ? bootstrapStatus.get() : RaftFailureMessages.noQuorum(isCertain));
     }
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the running time since the last call. */

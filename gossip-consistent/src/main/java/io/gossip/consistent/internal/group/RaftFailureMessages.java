@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * The messages and exceptions with which operations fail. The messages are clauses, because status reports embed them.
  */
 public final class RaftFailureMessages {
+    /** Longer than an election, and shorter than an outage that is logged, so that the log has only the full remedy. */
+    public static final long SHORT_OUTAGE_MILLIS = 4_000;
+
     public static final String LEFT = "this member has left the Raft group. Use the consistent data of a running node";
     public static final String LITE = "This is a lite member, which never holds the data of the Raft group."
             + " Send the command to a member without lite-member, with that member's URL and node id";
@@ -22,6 +25,10 @@ public final class RaftFailureMessages {
             ". The other group's logs stay in any consistent-data-dir, but data that is only in memory is lost";
     private static final String QUORUM_LOST =
             "the Raft group has no quorum, because no majority of its voters is reachable";
+    private static final String SEE_STATUS =
+            ". If this lasts, run 'gossip group status', and follow docs/operations/recovery.md";
+    public static final String SHORT_OUTAGE = ". This began less than " + SHORT_OUTAGE_MILLIS / 1_000
+            + " s ago, and an election can take that long. Ask again";
     public static final String REMEDY =
             ". Check the voters and the network: the group resumes when they are reachable again. If they were"
                     + " restarted or have stopped for good, and are not merely partitioned, run"
@@ -29,6 +36,12 @@ public final class RaftFailureMessages {
                     + " (ConsistentData.restart) at a surviving voter, which may lose the latest writes."
                     + " If no voter has kept its data, add --allow-empty and run it at any member that is not lite."
                     + " quorum-recovery=available automates that while more than half of expected-members are live";
+    public static final String DURABLE_REMEDY =
+            ". Start the missing voters with their directories, at any address, and check the network and the seed nodes: the group"
+                    + " resumes when a majority of its last voters is back. If their directories are lost for good, run"
+                    + " 'gossip group restart --url URL --node ID' (ConsistentData.restart) at the member with the latest log,"
+                    + " which loses the writes that this log lacks. If no member has a log, pass a backup or a file"
+                    + " raft.log.retired-displaced-* to --from. Only if there is neither, add --allow-empty";
     public static final String KEPT_VOTES =
             ". With keep-vote, a voter that stops still counts towards the quorum, so turn that setting off in a rolling update"
                     + " of its own before you scale down or remove directories";
@@ -47,19 +60,35 @@ public final class RaftFailureMessages {
 
     private RaftFailureMessages() {}
 
-    /** Explains a missing quorum. {@code isCertain} is false for an operation that may have had an effect. */
-    public static String noQuorum(boolean isCertain, String remedy) {
-        return QUORUM_LOST + (isCertain ? "" : ". The operation may still be applied") + remedy;
+    /**
+     * {@return the failure of an operation without a quorum} It names no procedure, because one operation cannot tell an election from
+     * a lost group. {@code isCertain} is false if it may have had an effect.
+     */
+    public static String noQuorum(boolean isCertain) {
+        return QUORUM_LOST
+                + (isCertain ? "" : ". The operation may still be applied, so retry it only if it is idempotent")
+                + SEE_STATUS;
     }
 
-    /** {@return what takes the place of {@link #REMEDY} if the voters store their logs} {@code awaited} holds node ids. */
-    public static String durableRemedy(List<String> awaited) {
-        return (awaited.isEmpty() ? "" : ". It waits for the consistent-data-dir of " + Explanation.names(awaited))
-                + ". Start the missing voters with their directories, at any address, and check the network and the seed nodes: the group"
-                + " resumes when a majority of its last voters is back. If their directories are lost for good, run"
-                + " 'gossip group restart --url URL --node ID' (ConsistentData.restart) at the member with the latest log,"
-                + " which loses the writes that this log lacks. If no member has a log, pass a backup or a file"
-                + " raft.log.retired-displaced-* to --from. Only if there is neither, add --allow-empty";
+    /** {@return the failure of an operation at a member with this trouble} The remedy is left to the status. */
+    public static String withoutRemedy(String trouble) {
+        return Explanation.parse(trouble).observation() + SEE_STATUS;
+    }
+
+    /**
+     * {@return the trouble in the status of a member without a quorum} The lists hold node ids.
+     *
+     * @param awaited the voters whose directories are missing
+     * @param informed the voters to ask for those that this member cannot name
+     */
+    public static String outage(List<String> awaited, List<String> informed, String remedy) {
+        return QUORUM_LOST
+                + (awaited.isEmpty() ? "" : ". It waits for the consistent-data-dir of " + Explanation.names(awaited))
+                + (informed.isEmpty()
+                        ? ""
+                        : ". This member is not a voter, and lists only the live voters. For all of them, ask "
+                                + Explanation.name(String.join(" or ", informed)))
+                + remedy;
     }
 
     public static String parked(String own, String rival) {
@@ -111,7 +140,7 @@ public final class RaftFailureMessages {
 
     public static String cannotBootstrap(String cause) {
         return "this member has found no Raft group, and bootstraps none because of its consistent-data-dir (" + cause
-                + ")" + durableRemedy(List.of());
+                + ")" + DURABLE_REMEDY;
     }
 
     /** Explains the wait for a bootstrap that no seed node delays. {@code live} includes this member. */

@@ -212,6 +212,11 @@ final class GroupSwitcher {
         local.deleteRetiredLogs();
     }
 
+    /** {@return the running time for which this member's operations have been failing} */
+    long outageMillis() {
+        return unavailableMillis;
+    }
+
     /** Must be called at the end of each tick. */
     void countOutage(LocalRaftGroupView view, long elapsedMillis) {
         RaftReplicaServer voter = replica();

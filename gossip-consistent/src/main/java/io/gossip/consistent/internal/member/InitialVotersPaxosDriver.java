@@ -121,6 +121,13 @@ final class InitialVotersPaxosDriver {
                 + " Remove seed nodes that no longer exist to avoid this wait");
     }
 
+    /** {@return why an operation has failed without a group} The remedy of a refusal can discard data, so only the status has it. */
+    String describeFailure() {
+        return gate.answer(facts(), runningMillis.getAsLong()) instanceof Answer.Fail refusal
+                ? RaftFailureMessages.withoutRemedy(refusal.reason())
+                : describeWait();
+    }
+
     /** {@return why the group has not been bootstrapped yet} */
     String describeWait() {
         Answer answer = gate.answer(facts(), runningMillis.getAsLong());

@@ -128,8 +128,22 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         world.run(60_000);
 
         assertThatThrownBy(() -> increment(machines.get(2)))
-                .hasMessageContaining("gossip group restart")
-                .hasMessageContaining("quorum-recovery=available");
+                .hasMessageContainingAll("no quorum", "gossip group status")
+                .hasMessageNotContaining("restart");
+        assertThat(machines.get(2).member.view().trouble())
+                .contains("gossip group restart", "quorum-recovery=available");
+    }
+
+    @Test
+    void advisesNoRestartWhileAnOutageMayBeAnElection() {
+        List<Machine> machines = start(1, settings(3), 3);
+        world.restart(machines.get(0));
+        world.restart(machines.get(1));
+        world.run(3_000);
+
+        assertThat(machines.get(2).member.view().trouble())
+                .contains("no quorum")
+                .doesNotContain("restart");
     }
 
     @Test
