@@ -50,6 +50,17 @@ final class ElectionWorkarounds {
     }
 
     /**
+     * {@return whether a response is for a term that has begun meanwhile}
+     *
+     * <p><b>Upstream behaviour:</b> it counts as a pre-vote for the next term. A voter then deposes the leader that it has just elected.
+     *
+     * <p><b>Report:</b> docs/internals/microraft.md#a-late-pre-vote-deposes-a-new-leader
+     */
+    static boolean isLate(PreVoteResponse response, RaftState state) {
+        return response.getTerm() <= state.term();
+    }
+
+    /**
      * {@return whether a member is a learner, and the leader has not yet committed an entry of its own term}
      *
      * <p><b>Upstream behaviour:</b> a learner receives entries at once. If the leader then dies, the learner may have the best log,

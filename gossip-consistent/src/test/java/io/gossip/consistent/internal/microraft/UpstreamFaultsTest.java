@@ -25,6 +25,8 @@ import io.microraft.model.log.SnapshotEntry;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotResponse;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.VoteResponse;
 import io.microraft.persistence.RestoredRaftState;
 import java.lang.reflect.Field;
@@ -116,6 +118,25 @@ class UpstreamFaultsTest {
         group.heal();
         group.run(15);
         assertThat(group.leaders()).hasSize(1);
+    }
+
+    @Test
+    void aPreVoteForAnEarlierTermStartsAnElection() {
+        PlainRaftGroup group = new PlainRaftGroup(DEFAULT_RAFT_CONFIG, "abc");
+        group.lose(packet -> (packet.from() == 'c' && packet.message() instanceof PreVoteRequest)
+                || (packet.to() == 'b' && isAppend(packet)));
+        group.delay(packet -> packet.to() == 'b' && packet.message() instanceof PreVoteResponse ? 2_500 : 10);
+        group.run(2);
+        assertThat(group.leaders()).isEqualTo("a");
+        assertThat(group.node('b').getTerm().getTerm()).isEqualTo(1);
+
+        group.run(1);
+
+        assertThat(group.node('b').getTerm().getTerm()).isEqualTo(2);
+        assertThat(group.delivered())
+                .noneMatch(packet -> packet.message() instanceof PreVoteResponse response
+                        && response.isGranted()
+                        && response.getTerm() == 2);
     }
 
     @Test

@@ -17,7 +17,9 @@ import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -88,6 +90,26 @@ class LeaderChangeTest {
         start(randomSeed, RaftMemberSettings.NEVER, 120);
 
         assertWorks();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3, 4, 6})
+    void keepsTheSuccessorOfALeaderThatLeavesOnASlowNetwork(long randomSeed) {
+        start(randomSeed, RaftMemberSettings.NEVER, 0);
+        world.machines().forEach(machine -> world.delayMessagesTo(machine, 300));
+        world.run(1_000);
+        Set<Integer> ledTerms = new HashSet<>();
+        world.beforeSend((sender, message) -> {
+            if (message instanceof ConsistentDataMessage.Raft raft && raft.message() instanceof AppendEntriesRequest) {
+                ledTerms.add(raft.message().getTerm());
+            }
+        });
+        world.run(500);
+
+        leader.member.leave();
+        world.run(20_000);
+
+        assertThat(ledTerms).hasSize(2);
     }
 
     @ParameterizedTest
