@@ -63,6 +63,24 @@ class PausedMemberTest {
     }
 
     @Test
+    void aMessageThatAvoidsThePausedMemberKeepsItsPlaceWhileTheConsumersAreLookedUp() {
+        run(shop -> {
+            List<Integer> received = new ArrayList<>();
+            shop.simulation.await(shop.sender.call(vertx -> vertx.eventBus()
+                    .<Integer>consumer("news", message -> received.add(message.body()))
+                    .completion()));
+            shop.paused.pause();
+            shop.simulation.await(() -> shop.shown().isPaused());
+
+            shop.sender.call(vertx -> Future.succeededFuture(
+                    vertx.eventBus().send("news", 1).send("news", 2).publish("news", 3)));
+            shop.simulation.sleep(ofMillis(100));
+
+            assertThat(received).containsExactly(1, 2, 3);
+        });
+    }
+
+    @Test
     void discoveryAvoidsTheMemberAtOnceAndAllItsKeysMoveTogetherLater() {
         run(shop -> {
             Fault pause = shop.paused.pause();

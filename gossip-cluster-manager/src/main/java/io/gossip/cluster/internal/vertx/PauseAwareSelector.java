@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -53,11 +54,15 @@ final class PauseAwareSelector {
             return call(method, arguments);
         }
         Completable<String> result = (Completable<String>) arguments[1];
+        // The selector responds in order. A question from within a response would queue up behind the sender's later
+        // messages.
+        AtomicReference<@Nullable Iterable<String>> consumers = new AtomicReference<>();
+        Completable<Iterable<String>> onAll = (all, failure) -> consumers.set(all);
+        call(selectForPublish, arguments[0], onAll);
         Completable<String> onChosen = (chosen, failure) -> {
-            if (chosen != null && paused.contains(chosen)) {
-                Completable<Iterable<String>> onAll =
-                        (all, unknown) -> result.succeed(all == null ? chosen : runningOr(chosen, all));
-                call(selectForPublish, arguments[0], onAll);
+            Iterable<String> all = consumers.get();
+            if (chosen != null && all != null && paused.contains(chosen)) {
+                result.succeed(runningOr(chosen, all));
             } else {
                 result.complete(chosen, failure);
             }
