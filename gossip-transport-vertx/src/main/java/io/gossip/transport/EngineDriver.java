@@ -671,6 +671,10 @@ final class EngineDriver {
         return engine.isRefilling(member);
     }
 
+    boolean isUnanswered(NodeIdentity member) {
+        return engine.isUnanswered(member);
+    }
+
     MemberTable members() {
         return members;
     }

@@ -606,6 +606,11 @@ public final class GossipNode {
         }
 
         @Override
+        public boolean isUnanswered(NodeIdentity member) {
+            return driver.isUnanswered(member);
+        }
+
+        @Override
         public Runnable observePauses(Runnable observer) {
             return driver.listeners().observePauses(observer);
         }

@@ -31,6 +31,7 @@ final class DigestMembershipUpdater {
     private final WriteReceiptTracker receipts;
     private final Leave leave;
     private final Refills refills;
+    private final FirstResponses firstResponses;
     private boolean cameFromLiveMember;
 
     /**
@@ -75,7 +76,8 @@ final class DigestMembershipUpdater {
             EffectBuffer effects,
             WriteReceiptTracker receipts,
             Leave leave,
-            Refills refills) {
+            Refills refills,
+            FirstResponses firstResponses) {
         this.members = members;
         this.admission = admission;
         this.localState = localState;
@@ -84,6 +86,7 @@ final class DigestMembershipUpdater {
         this.receipts = receipts;
         this.leave = leave;
         this.refills = refills;
+        this.firstResponses = firstResponses;
     }
 
     /** Processes a digest. {@code resolved} holds the content of its V2 buckets, and is null for V0 and V1. */
@@ -196,6 +199,7 @@ final class DigestMembershipUpdater {
                 HeartbeatArrivalRecorder.heard(members, member.slot(), context.listenedNanos());
             }
             members.index.mention(member.slot());
+            firstResponses.admitted(identity);
         }
     }
 

@@ -37,6 +37,7 @@ final class GossipHandshakeHandler {
     private final ForeignClusterGuard guard;
     private final ProtocolVersionNegotiator versions;
     private final CatchUpDriver catchUp;
+    private final FirstResponses firstResponses;
     private final OncePerAddressFilter otherClusters = new OncePerAddressFilter(256);
     private final OncePerAddressFilter sentSynInReturn = new OncePerAddressFilter(1_024);
     private final OncePerAddressFilter introduced = new OncePerAddressFilter(1_024);
@@ -51,7 +52,8 @@ final class GossipHandshakeHandler {
             SolicitedResponseFilter solicited,
             ForeignClusterGuard guard,
             ProtocolVersionNegotiator versions,
-            CatchUpDriver catchUp) {
+            CatchUpDriver catchUp,
+            FirstResponses firstResponses) {
         this.members = members;
         this.membershipUpdater = membershipUpdater;
         this.deltas = deltas;
@@ -63,6 +65,7 @@ final class GossipHandshakeHandler {
         this.guard = guard;
         this.versions = versions;
         this.catchUp = catchUp;
+        this.firstResponses = firstResponses;
     }
 
     void handle(Envelope envelope, int requestBytes, GossipAddress source, long nowNanos) {
@@ -77,6 +80,7 @@ final class GossipHandshakeHandler {
         } else if (message instanceof Message.SynAck synAck) {
             counters.received(DatagramType.SYN_ACK, requestBytes);
             synAck(synAck, envelope.version(), requestBytes, source, nowNanos);
+            firstResponses.responded(source); // only now, because the response may have introduced its sender
         } else if (message instanceof Message.Ack ack) {
             counters.received(DatagramType.ACK, requestBytes);
             if (solicited.permits(source, nowNanos)) {

@@ -73,6 +73,7 @@ public final class Gossiper {
     private final ControlKeyReadAheadRequester readAhead;
     private final ForeignClusterGuard guard;
     private final Refills refills;
+    private final FirstResponses firstResponses;
     private final GossipHandshakeHandler exchange;
     private final GossipRoundRunner rounds;
     private final Leave leave;
@@ -125,6 +126,7 @@ public final class Gossiper {
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
         this.guard = new ForeignClusterGuard(members);
         this.refills = new Refills(members);
+        this.firstResponses = new FirstResponses(members);
         this.rounds = new GossipRoundRunner(
                 members,
                 localState,
@@ -143,7 +145,7 @@ public final class Gossiper {
         this.exchange = new GossipHandshakeHandler(
                 members,
                 new DigestMembershipUpdater(
-                        members, admission, localState, counters, effects, receipts, leave, refills),
+                        members, admission, localState, counters, effects, receipts, leave, refills, firstResponses),
                 new ReceivedDeltaApplier(
                         members, effects, counters, limiter, readAhead, push, receipts, leave, refills),
                 outgoing,
@@ -152,7 +154,8 @@ public final class Gossiper {
                 solicited,
                 guard,
                 versions,
-                catchUp);
+                catchUp,
+                firstResponses);
         this.statsFactory = new EngineStatsSnapshotFactory(members, admission, liveness, counters);
         this.signature = new LocalStateSigner(members, effects, identityKey, localState::written);
         initialKeyValues.forEach((key, value) -> localState.restore(key, value, false, nowNanos));
@@ -190,6 +193,7 @@ public final class Gossiper {
         } else if (input instanceof Input.RoundDue) {
             push.roundBegins();
             exchange.roundBegins();
+            firstResponses.forgetSettled();
             verification.roundBegins(nowNanos);
             rounds.run(nowNanos);
             readAhead.roundBegins(nowNanos);
@@ -258,6 +262,16 @@ public final class Gossiper {
      */
     public boolean isRefilling(NodeIdentity member) {
         return refills.isRefilling(member);
+    }
+
+    /**
+     * Returns whether no key of a member has arrived, and it has responded to none of several requests. It may then have keys, and may be
+     * live all the same, because heartbeats cross a link that works in only one direction. No effect reports a change.
+     *
+     * @param member the member; the result is false if it is unknown
+     */
+    public boolean isUnanswered(NodeIdentity member) {
+        return firstResponses.isUnanswered(member);
     }
 
     /**
@@ -406,14 +420,15 @@ public final class Gossiper {
         }
         verification.stepEnds(nowNanos);
         catchUp.stepEnds(nowNanos);
-        if (signature.defer(nowNanos)) {
-            return effects.drain();
+        if (!signature.defer(nowNanos)) {
+            signature.renew(nowNanos);
+            push.stepEnds(nowNanos);
+            receipts.stepEnds(nowNanos);
+            leave.stepEnds(nowNanos);
         }
-        signature.renew(nowNanos);
-        push.stepEnds(nowNanos);
-        receipts.stepEnds(nowNanos);
-        leave.stepEnds(nowNanos);
-        return effects.drain();
+        List<Effect> drained = effects.drain();
+        firstResponses.sent(drained);
+        return drained;
     }
 
     /**

@@ -45,6 +45,28 @@ class DeafMemberTest {
                 rounds(4));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"V0", "V2"})
+    void isUnansweredUnlikeAMemberThatHasNoKeys(ProtocolChoice protocol) {
+        VirtualCluster.Node a = start("a", 1, protocol);
+        VirtualCluster.Node keyless = start("keyless", 2, ProtocolChoice.V0);
+        cluster.links((from, to) -> !to.equals(VirtualCluster.address(3)));
+        VirtualCluster.Node deaf = start("deaf", 3, protocol);
+        for (int round = 0; round < 30; round++) {
+            cluster.run(rounds(1));
+            assertThat(a.engine.isUnanswered(keyless.identity())).isFalse();
+        }
+        assertThat(keyless.with(access -> access.node(keyless.identity()))
+                        .orElseThrow()
+                        .entries())
+                .isEmpty();
+        assertThat(a.engine.isUnanswered(deaf.identity())).isTrue();
+
+        cluster.links((from, to) -> true);
+
+        cluster.runUntil(() -> !a.engine.isUnanswered(deaf.identity()), rounds(4));
+    }
+
     @Test
     void isDeadIfItHasNeverReceivedAnything() {
         VirtualCluster.Node a = start("a", 1, ProtocolChoice.V2);

@@ -20,6 +20,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -53,12 +54,16 @@ class OutOfContactTest {
         return observer.manager().getNodes().contains(other.manager().getNodeId());
     }
 
+    private static List<String> lagging(Member writer) {
+        return NodeInternals.of(requireNonNull(writer.node()))
+                .extension(ClusterManagerStatusSupplier.class)
+                .orElseThrow()
+                .summary()
+                .laggingMembers();
+    }
+
     private static void assertReportsAsLagging(Member writer, Member other) {
-        assertThat(NodeInternals.of(requireNonNull(writer.node()))
-                        .extension(ClusterManagerStatusSupplier.class)
-                        .orElseThrow()
-                        .summary()
-                        .laggingMembers())
+        assertThat(lagging(writer))
                 .containsExactly(requireNonNull(other.node()).self().nodeId());
     }
 
@@ -189,6 +194,34 @@ class OutOfContactTest {
 
             assertThat(sees(writer, joiner)).isFalse();
             assertReportsAsLagging(writer, joiner);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aLiveMemberWithoutKeysIsLaggingUntilItHasResponded(boolean isRelayed) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, new GossipNodeOptions());
+            Member writer = members.get(0);
+            Host host = simulation.addHost("deaf");
+            Host neighbour = simulation.addHost("neighbour"); // a member that hears nobody stops its heartbeat
+            List<Fault> cuts = new ArrayList<>();
+            for (Member member : members) {
+                cuts.add(simulation.network().cut(member.host(), host));
+                cuts.add(simulation.network().cut(member.host(), neighbour));
+            }
+            GossipNodeOptions options = new GossipNodeOptions()
+                    .addSeedNode(members.get(isRelayed ? 1 : 0).host().gossipAddress());
+            Member deaf = host.start(options);
+            neighbour.startNode(new GossipNodeOptions().addSeedNode(host.gossipAddress()));
+            simulation.sleep(ofSeconds(20));
+            assertThat(lagging(writer))
+                    .as(simulation.timeline()::toString)
+                    .contains(requireNonNull(deaf.node()).self().nodeId());
+
+            cuts.forEach(Fault::end);
+            simulation.sleep(ofSeconds(5));
+            assertThat(lagging(writer)).isEmpty();
         });
     }
 

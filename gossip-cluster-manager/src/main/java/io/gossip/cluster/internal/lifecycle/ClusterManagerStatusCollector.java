@@ -44,7 +44,7 @@ record ClusterManagerStatusCollector(
                 return true;
             }
         }
-        return false;
+        return maps.hasUnansweredMember();
     }
 
     @Override

@@ -188,15 +188,28 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return new ServingMembers(peers().map(member -> {
                     ServingMembers.Peer peer = ServingMembers.Peer.of(member, nowNanos);
                     Long since = noticedAtMillis.get(member.identity());
+                    if (since == null && isUnanswered(member.identity())) {
+                        return peer.unansweredFor(TimeUnit.NANOSECONDS.toMillis(nowNanos - member.listedAtNanos()));
+                    }
                     return since == null || Patience.isStopping(member) ? peer : peer.joiningFor(nowMillis - since);
                 })
                 .toList());
     }
 
+    private boolean isUnanswered(NodeIdentity member) {
+        return NodeInternals.of(node).isUnanswered(member);
+    }
+
+    /** {@return whether a live member may be lagging although no event has announced it} */
+    public boolean hasUnansweredMember() {
+        return peers().anyMatch(member -> member.isLive() && isUnanswered(member.identity()));
+    }
+
     /** {@return the members that may be serving without the completed writes of this one, or its older entries} */
     public Set<NodeIdentity> laggingMembers() {
         Set<NodeIdentity> lagging = new HashSet<>(serving().live());
-        lagging.retainAll(noticedAtMillis.keySet()); // release 0.2 confirms each write through the fallback
+        // Release 0.2 confirms each write through the fallback.
+        lagging.removeIf(member -> !noticedAtMillis.containsKey(member) && !isUnanswered(member));
         replica.status().trackedPeers().forEach(lagging::remove);
         lagging.addAll(replica.status().laggingPeers());
         lagging.removeIf(backfills::isConfirmedBy);

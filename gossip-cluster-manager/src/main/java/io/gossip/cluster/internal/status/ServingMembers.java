@@ -31,8 +31,10 @@ public record ServingMembers(List<Peer> others) {
 
     /** How far a member's cluster manager is known to have come. */
     public enum Stage {
-        /** It has none, or its keys have not arrived. */
+        /** It has none, or its keys are on their way. */
         UNKNOWN,
+        /** It may have one: none of its keys has arrived, and it has never responded to a request for them. */
+        UNANSWERED,
         JOINING,
         READY
     }
@@ -51,7 +53,7 @@ public record ServingMembers(List<Peer> others) {
      * The facts about another listed member.
      *
      * @param contactMillis for how long the contact has been as it is
-     * @param joiningMillis for how long it has been known to have a cluster manager, whatever the contact; 0 if that is not recorded
+     * @param joiningMillis for how long it has been known or suspected to have a cluster manager, whatever the contact; 0 if that is not recorded
      */
     public record Peer(
             NodeIdentity identity,
@@ -88,8 +90,17 @@ public record ServingMembers(List<Peer> others) {
                     identity, isLite, stage == Stage.READY ? stage : Stage.JOINING, contact, contactMillis, millis);
         }
 
+        /** Adds that the requests for the member's keys have gone unanswered since it was listed, some time ago. */
+        public Peer unansweredFor(long millis) {
+            return new Peer(identity, isLite, Stage.UNANSWERED, contact, contactMillis, millis);
+        }
+
+        private boolean hasManager() {
+            return stage == Stage.JOINING || stage == Stage.READY;
+        }
+
         private boolean isPresent() {
-            return contact == Contact.LIVE && stage != Stage.UNKNOWN;
+            return contact == Contact.LIVE && hasManager();
         }
     }
 
@@ -115,7 +126,7 @@ public record ServingMembers(List<Peer> others) {
     /** {@return the live members that are ready, or have had the time to become so} */
     public List<NodeIdentity> live() {
         return identities(others.stream()
-                .filter(Peer::isPresent)
+                .filter(peer -> peer.contact == Contact.LIVE && peer.stage != Stage.UNKNOWN)
                 .filter(peer -> peer.stage == Stage.READY || peer.joiningMillis >= JOIN_MILLIS));
     }
 
@@ -126,7 +137,7 @@ public record ServingMembers(List<Peer> others) {
      */
     public List<NodeIdentity> silent(long minMillis) {
         List<Peer> silent = others.stream()
-                .filter(peer -> peer.contact == Contact.SILENT && peer.stage != Stage.UNKNOWN)
+                .filter(peer -> peer.contact == Contact.SILENT && peer.hasManager())
                 .filter(peer -> peer.contactMillis >= minMillis)
                 .toList();
         long latest = silent.stream().mapToLong(Peer::contactMillis).min().orElse(0);

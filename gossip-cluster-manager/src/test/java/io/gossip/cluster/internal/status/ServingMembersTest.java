@@ -52,6 +52,10 @@ class ServingMembersTest {
             joining live 1                                                 | -    | -
             joining live 2                                                 | a    | -
             unknown live 100                                               | -    | -
+            unanswered live 1                                              | -    | -
+            unanswered live 2                                              | a    | -
+            unanswered silent 5, unanswered unheard 5                      | -    | -
+            ready silent 9000, unanswered live 5                           | b    | a
             ready gone, ready unheard, unknown silent                      | -    | -
             joining silent 5                                               | -    | a
             ready silent 60, ready live                                    | b    | a
