@@ -9,6 +9,7 @@ import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.InstallSnapshotResponse;
 import io.microraft.model.message.RaftMessage;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,16 +61,43 @@ class EvenVoterQuorumWorkaroundTest {
         assertThat(passed.getExpectedNextIndex()).isEqualTo(7);
     }
 
-    /** {@return the sender, log index and read round of each response that the leader gets} */
-    private List<String> acknowledge(String sender, int term, long index, long round, List<RaftEndpoint> voters) {
-        RaftMessage response = MODEL.createAppendEntriesSuccessResponseBuilder()
+    @Test
+    void doesNotLetOneRequestForASnapshotChunkConfirmARead() {
+        RaftMessage request = MODEL.createInstallSnapshotResponseBuilder()
+                .setGroupId("group")
+                .setSender(new VoterId("a", 0))
+                .setTerm(1)
+                .setSnapshotIndex(9)
+                .setRequestedSnapshotChunkIndex(2)
+                .setQuerySequenceNumber(3)
+                .build();
+
+        InstallSnapshotResponse passed =
+                (InstallSnapshotResponse) quorum.filter(request, 1, FOUR).get(0);
+
+        assertThat(passed.getQuerySequenceNumber()).isZero();
+        assertThat(passed.getRequestedSnapshotChunkIndex()).isEqualTo(2);
+    }
+
+    @Test
+    void doesNotCountALateResponseOfAnEarlierTerm() {
+        quorum.filter(success("a", 1, 10, 3), 2, FOUR);
+        assertThat(acknowledge("b", 2, 10, 3, FOUR)).containsExactly("b 0 0");
+    }
+
+    private static RaftMessage success(String sender, int term, long index, long round) {
+        return MODEL.createAppendEntriesSuccessResponseBuilder()
                 .setGroupId("group")
                 .setSender(new VoterId(sender, 0))
                 .setTerm(term)
                 .setLastLogIndex(index)
                 .setQuerySequenceNumber(round)
                 .build();
-        return quorum.filter(response, term, voters).stream()
+    }
+
+    /** {@return the sender, log index and read round of each response that the leader gets} */
+    private List<String> acknowledge(String sender, int term, long index, long round, List<RaftEndpoint> voters) {
+        return quorum.filter(success(sender, term, index, round), term, voters).stream()
                 .map(AppendEntriesSuccessResponse.class::cast)
                 .map(passed -> ((VoterId) passed.getSender()).member() + " " + passed.getLastLogIndex() + " "
                         + passed.getQuerySequenceNumber())

@@ -7,9 +7,11 @@ import static io.gossip.consistent.internal.storage.JournalRig.entry;
 import static io.gossip.consistent.internal.storage.JournalRig.set;
 import static io.gossip.consistent.internal.storage.JournalRig.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.internal.message.LogPosition;
+import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.consistent.internal.microraft.ReplicaStore;
 import io.gossip.transport.internal.environment.Disk;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JournalTest {
     private final CrashingDisk disk = new CrashingDisk();
@@ -103,9 +106,14 @@ class JournalTest {
         assertThat(output).isEmpty();
     }
 
-    @Test
-    void nothingIsAcknowledgedAfterTheLogWasDeleted() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nothingIsAcknowledgedAfterTheLogWasDeleted(boolean isReplaced) throws IOException {
+        byte[] copy = disk.bytes("raft.log");
         disk.delete(Path.of("raft.log"));
+        if (isReplaced) {
+            disk.put("raft.log", copy);
+        }
         store.appended(entry(1, 2, set(2)), 0);
         journal.afterAll(() -> output.add("reply"));
         rig.settle();
@@ -153,6 +161,47 @@ class JournalTest {
         }
         assertThat(Objects.requireNonNull(new JournalRig(disk).opened.retired()).lastIndex())
                 .isEqualTo(9);
+    }
+
+    @Test
+    void pruningKeepsALogThatHasCommittedMoreThanTheBestOneHas() {
+        rig.begin("g").installed(snapshot(1, 9, set(9)));
+        rig.begin("g").installed(snapshot(2, 5, set(5)));
+        rig.begin("g");
+        rig.settle();
+
+        assertThat(disk.list(DIRECTORY)).containsExactly("raft.log", "raft.log.retired-g-2", "raft.log.retired-g-3");
+    }
+
+    @Test
+    void aLogResumesOnceAndStoresNothingAfterItsRetirement() throws IOException {
+        rig.close();
+        JournalRig second = new JournalRig(disk);
+        ReplicaStore resumed = second.journal.resume(second.replica());
+        assertThat(resumed.takeRestored()).isNotNull();
+        assertThatIllegalStateException().isThrownBy(() -> second.journal.resume(second.replica()));
+
+        second.journal.retire();
+        assertThatIllegalStateException().isThrownBy(() -> resumed.termChanged(2, JournalRig.SELF));
+    }
+
+    @Test
+    void aRetiredLogStaysRetiredWhenItsJournalIsReopened() throws IOException {
+        journal.retire();
+        rig.settle();
+        disk.hook = operation -> {
+            throw new IOException("Input/output error");
+        };
+        journal.remember(new StoredGroup("g", List.of(), List.of("b")));
+        rig.settle();
+        disk.hook = operation -> {};
+        rig.reopen().join();
+        rig.close();
+
+        Journal.Opened restarted = new JournalRig(disk).opened;
+        assertThat(restarted.replica()).isNull();
+        assertThat(counter(Objects.requireNonNull(restarted.retired()).export()))
+                .isOne();
     }
 
     @Test

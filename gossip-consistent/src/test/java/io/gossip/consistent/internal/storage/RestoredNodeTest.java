@@ -106,6 +106,12 @@ class RestoredNodeTest {
 
         preVote(node, B);
         vote(node, B);
+        node.receive(FACTORY.createVoteResponseBuilder()
+                .setGroupId("g")
+                .setSender(D)
+                .setTerm(node.node().getTerm().getTerm())
+                .setGranted(false)
+                .build());
         assertThat(leads(node)).isFalse();
         vote(node, C);
         assertThat(leads(node)).isTrue();

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
+import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A follower's lock request meets a cancellation, a release or the loss of a message. */
+@SuppressWarnings("NullAway.Init") // startGroup sets the fields
+class LockRequestTest extends SimulatedGroupTestBase {
+    private Machine leader;
+    private Machine follower;
+
+    @BeforeEach
+    void startGroup() {
+        start(1, settings(3), 3);
+        leader = world.leader();
+        follower = follower();
+        increment(leader);
+        increment(follower);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCancelledRequestLeavesTheLockFree(boolean isRecorded) {
+        HeldLock held = await(leader.member.acquire("lock", 0));
+        CompletableFuture<HeldLock> request = follower.member.acquire("lock", 60_000);
+        if (isRecorded) {
+            world.run(100);
+        }
+        request.cancel(false);
+        world.run(100);
+        held.release();
+        world.run(100);
+
+        assertThat(await(leader.member.acquire("lock", 0)).token()).isGreaterThan(held.token());
+    }
+
+    @Test
+    void aGrantLateInTheLeaseIsHandedOverOnlyAfterARenewal() {
+        HeldLock held = await(leader.member.acquire("lock", 0));
+        CompletableFuture<HeldLock> request = follower.member.acquire("lock", 60_000);
+        world.run(100);
+        world.machines().forEach(other -> world.cutLinkOneWay(follower, other));
+        world.run(LEASE_MILLIS / 2);
+        held.release();
+        world.run(500);
+        assertThat(request).isNotDone();
+
+        world.heal();
+        assertThat(await(request).token()).isGreaterThan(held.token());
+    }
+
+    @Test
+    void anAttemptWithoutTimeoutGetsALockWhoseReleaseIsNotYetCommitted() {
+        HeldLock held = await(leader.member.acquire("lock", 0));
+        held.release();
+
+        assertThat(await(leader.member.acquire("lock", 0)).token()).isGreaterThan(held.token());
+    }
+}
