@@ -159,6 +159,26 @@ class EventBusTest {
         });
     }
 
+    @Test
+    void aSenderThatWasStalledLosesNothingIfTheFirewallResetsTheForgottenConnection() {
+        run(false, bus -> {
+            bus.stream(1);
+            Connection forgotten = bus.connections().get(0);
+            Fault stall = bus.sender.stallApplication();
+            bus.simulation.sleep(ofSeconds(21));
+            forgotten.drop(Direction.BOTH);
+            stall.end();
+            bus.publish(1, MESSAGE_BYTES);
+            bus.simulation.sleep(ofMillis(20));
+            assertThat(bus.usage().queuedBytes()).isPositive();
+
+            forgotten.reset();
+            bus.stream(1);
+
+            assertThat(bus.received).isEqualTo(bus.all());
+        });
+    }
+
     /** The consumer resumes later than the sender, and still has earlier messages to read. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

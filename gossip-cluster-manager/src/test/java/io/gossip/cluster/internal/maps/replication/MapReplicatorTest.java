@@ -432,6 +432,63 @@ class MapReplicatorTest {
         assertThat(a.replica.limitBytes()).isEqualTo(a.store.limitBytes());
     }
 
+    /** Members that write at the same time can exceed the limit together, which the writes here stand for. */
+    @Test
+    void aWriteThatAReadyPeerRejectsFailsAndIsNotTakenForRemovedThere() {
+        Member small = cluster.start(1 << 20);
+        cluster.runUntil(small::isReady);
+        cluster.run(100);
+        String large = KILOBYTE.repeat(900);
+        assertThat(a.write("first", large)).isEqualTo(WriteReplicationOutcome.REPLICATED);
+
+        assertThat(a.write("second", large)).isEqualTo(WriteReplicationOutcome.REJECTED_BY_PEER);
+        assertThat(a.write("first", null)).isEqualTo(WriteReplicationOutcome.REPLICATED);
+        a.replica.synchronizeAgain();
+
+        cluster.runUntil(() -> small.size() == 1);
+        assertThat(List.of(a, b, small)).allMatch(member -> large.equals(member.get("second")));
+    }
+
+    @Test
+    void aPeerWithAnExcessiveBacklogSkipsItAndMissesNothing() {
+        cluster.join();
+        a.write("removed", "old");
+        b.freeze(4_000);
+        String large = "x".repeat(1 << 19);
+        IntStream.range(0, 40).forEach(i -> a.write("key", large + i));
+        a.write("removed", null);
+
+        cluster.runUntil(
+                () -> b.isUpToDate() && a.replica.status().laggingPeers().isEmpty());
+
+        assertThat(b.get("key")).endsWith("x39");
+        assertThat(b.get("removed")).isNull();
+        assertThat(b.receivedBytes).isLessThan(2 * EntrySendQueue.WINDOW_BYTES);
+    }
+
+    @Test
+    void closingFailsTheWritesThatNoPeerHasAcknowledged() {
+        CompletableFuture<WriteReplicationOutcome> outcome = a.put("key", "value", VersionedMapEntry.NEVER);
+
+        a.replica.close();
+
+        assertThat(outcome).isCompletedWithValue(WriteReplicationOutcome.TIMED_OUT);
+    }
+
+    @Test
+    void aRemovalIsNotRepeatedAfterALaterWrite() {
+        a.write("key", null);
+        VersionedMapEntry removal = Objects.requireNonNull(a.store.get(SimulatedCluster.key("key")));
+        a.store.purge(removal);
+        assertThat(a.replica.importWrite(
+                        removal.key(), new byte[] {'x'}, removal.timestamp() - 1, VersionedMapEntry.NEVER))
+                .isEqualTo(LocalMapEntryStore.Merge.OBSOLETE);
+
+        assertThat(a.write("key", "later")).isEqualTo(WriteReplicationOutcome.REPLICATED);
+
+        assertThat(List.of(a, b)).allMatch(member -> "later".equals(member.get("key")));
+    }
+
     @Test
     void aMemberIsOverloadedWhileItsPendingWritesExceedTheLimit() {
         SimulatedCluster tight = new SimulatedCluster(2);
