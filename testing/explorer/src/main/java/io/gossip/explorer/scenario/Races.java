@@ -24,6 +24,8 @@ final class Races {
                 .toArray();
         if (random.nextInt(3) == 0) {
             steps.addAll(sleeps[random.nextInt(sleeps.length)] + 1, returnAtExpiry(scenario, random));
+        } else if (random.nextBoolean()) {
+            steps.addAll(sleeps[random.nextInt(sleeps.length)] + 1, returnAfterExpiry(scenario, random));
         }
         if (random.nextInt(3) == 0) {
             steps.addAll(0, contestBootstrap(scenario, random));
@@ -41,10 +43,7 @@ final class Races {
 
     /** Lets a holder return just as its lease ends, while a slow leader takes long to commit that end. */
     private static List<Step> returnAtExpiry(Scenario scenario, SplittableRandom random) {
-        long leaseMillis = (scenario.has(Trait.SHORT_LEASE)
-                        ? Trait.SHORTEST_LEASE
-                        : new GossipNodeOptions().getLockLease())
-                .toMillis();
+        long leaseMillis = leaseMillis(scenario);
         long millis = leaseMillis + 2_000;
         return List.of(
                 new Step(Action.DELAY, Scenario.LEADER, random.nextLong(50, 200), millis),
@@ -54,5 +53,19 @@ final class Races {
                         0,
                         leaseMillis + random.nextLong(-400, 400)),
                 new Step(Action.SLEEP, 0, 0, millis));
+    }
+
+    /** Lets a holder resume after its lease has ended, and before its network is back, so that only its own clocks can tell it. */
+    private static List<Step> returnAfterExpiry(Scenario scenario, SplittableRandom random) {
+        int holder = random.nextBoolean() ? Scenario.HOLDER : Scenario.SINGLETON;
+        long millis = leaseMillis(scenario) + random.nextLong(1_000, 4_000);
+        return List.of(
+                new Step(random.nextInt(3) == 0 ? Action.PAUSE : Action.SUSPEND, holder, 0, millis),
+                new Step(Action.ISOLATE, holder, 0, millis + random.nextLong(1_000, 4_000)));
+    }
+
+    private static long leaseMillis(Scenario scenario) {
+        return (scenario.has(Trait.SHORT_LEASE) ? Trait.SHORTEST_LEASE : new GossipNodeOptions().getLockLease())
+                .toMillis();
     }
 }
