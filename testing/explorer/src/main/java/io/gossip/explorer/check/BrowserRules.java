@@ -51,15 +51,20 @@ record BrowserRules(History history, Exemptions exemptions) {
                     .mapToDouble(visit -> visit.flushing)
                     .reduce(History.NEVER, Math::min);
             for (Visit change : session) {
-                if (change.isRefused && change.purpose != Purpose.APPEND) {
-                    verdict.check(
-                            change.purpose != Purpose.READ && ending != History.NEVER,
+                if (change.refused != History.NEVER && change.purpose != Purpose.APPEND) {
+                    boolean isChange = change.purpose != Purpose.READ;
+                    verdict.judge(
+                            isChange && (ending != History.NEVER || change.refused >= expiry(session, change)),
+                            Harm.STALE_READ,
+                            isChange && expires(change)
+                                    ? sinceLogin(session.get(0), change, change, change.refused)
+                                    : null,
                             () -> change + ", was refused without a rival");
                 }
                 if (change.purpose != Purpose.READ && !change.purpose.ends()) {
                     session.stream()
-                            .filter(read ->
-                                    change.confirmed < read.invoked && (read.found != null || read.loaded < ending))
+                            .filter(read -> change.confirmed < read.invoked
+                                    && (read.found != null || read.loaded < Math.min(ending, expiry(session, read))))
                             .forEach(read -> checkChange(session.get(0), change, read, verdict));
                 }
             }
@@ -67,17 +72,40 @@ record BrowserRules(History history, Exemptions exemptions) {
         return verdict;
     }
 
-    /** A change of the shared attribute can lose to any that was made out of contact, at any time since the login. */
+    /** {@return the earliest time at which the session may expire for a request} Each earlier request that ended in time has renewed it. */
+    private static double expiry(List<Visit> session, Visit request) {
+        double expiry = session.get(0).invoked + request.timeoutMillis;
+        for (Visit earlier : session) {
+            if (earlier.confirmed < Math.min(expiry, request.invoked)) {
+                expiry = earlier.invoked + request.timeoutMillis;
+            }
+        }
+        return expiry;
+    }
+
+    private static boolean expires(Visit visit) {
+        return visit.timeoutMillis != History.NEVER;
+    }
+
+    /**
+     * A change of the shared attribute can lose to any that was made out of contact, at any time since the login. And a session can
+     * expire at a member that its renewals did not reach.
+     */
     private void checkChange(Visit login, Visit change, Visit read, Verdict verdict) {
-        Reason reason = change.purpose == Purpose.APPEND && !change.isConsistent
-                ? ExpiryRules.forTransfer(
-                        change.life, read.life, login.invoked, read.loaded, false, history, exemptions)
+        Reason reason = change.purpose == Purpose.APPEND || expires(change)
+                ? sinceLogin(login, change, read, read.loaded)
                 : forMiss(change, read, read.loaded);
         verdict.judge(
                 read.found != null && read.found.contains(change.mark),
                 Harm.STALE_READ,
                 reason,
                 () -> change + ". Then " + read);
+    }
+
+    private @Nullable Reason sinceLogin(Visit login, Visit write, Visit request, double time) {
+        return write.isConsistent
+                ? null
+                : ExpiryRules.forTransfer(write.life, request.life, login.invoked, time, false, history, exemptions);
     }
 
     /** {@return why the member of a request need not know of a confirmed write by a time} */

@@ -15,7 +15,7 @@ public enum Checker {
     READ_YOUR_WRITES,
     /** In the session store, no request finds a session that has ended, or gives it a new id. */
     LOGOUT,
-    /** In the session store, a confirmed change lasts despite parallel requests, and no flush is refused without a rival. */
+    /** In the session store, a confirmed change lasts despite parallel requests and for as long as requests renew its session, and no flush is refused without a rival. */
     PARALLEL_CHANGES,
     /** A member that becomes ready has the sessions of every seed node that it could reach, or that its settings make it wait for. */
     JOIN,

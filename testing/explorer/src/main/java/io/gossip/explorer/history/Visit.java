@@ -44,8 +44,11 @@ public final class Visit {
     /** When its flush succeeded. */
     public double confirmed = History.NEVER;
 
-    /** Whether the store refused the flush because of another request. */
-    public boolean isRefused;
+    /** When the store refused the flush, because of another request or because the session had expired. */
+    public double refused = History.NEVER;
+
+    /** The timeout of its session, if that is short enough to matter. */
+    public double timeoutMillis = History.NEVER;
 
     public Visit(Purpose purpose, Life life, int session, boolean isConsistent, String mark, double invoked) {
         this.purpose = purpose;

@@ -5,6 +5,8 @@ import io.gossip.cluster.GossipSessionStore;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Visit;
 import io.gossip.explorer.history.Visit.Purpose;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Trait;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.SessionStore;
@@ -20,6 +22,10 @@ import java.util.TreeSet;
 final class Browsers {
     private static final String CONSISTENT = "consistent-sessions";
     private static final long TIMEOUT_MILLIS = Duration.ofHours(12).toMillis();
+
+    /** Most pages renew such a session, and it expires if they fail to, or when the browser has moved on. */
+    private static final long SHORT_TIMEOUT_MILLIS = 10_000;
+
     private static final int REQUESTS_PER_PAGE = 6;
     private static final int RECENT_COOKIES = 3;
 
@@ -36,12 +42,14 @@ final class Browsers {
     private static final class Cookie {
         final int number;
         final boolean isConsistent;
+        final boolean expires;
         String id = "";
         Future<?> page = Future.succeededFuture();
 
-        Cookie(int number, boolean isConsistent) {
+        Cookie(int number, boolean isConsistent, boolean expires) {
             this.number = number;
             this.isConsistent = isConsistent;
+            this.expires = expires;
         }
     }
 
@@ -49,19 +57,21 @@ final class Browsers {
     private final History history;
     private final SplittableRandom random;
     private final boolean usesConsistentMap;
+    private final boolean hasWrongClocks;
     private final List<Cookie> cookies = new ArrayList<>();
 
-    Browsers(Cluster cluster, History history, SplittableRandom random, boolean usesConsistentMap) {
+    Browsers(Cluster cluster, History history, SplittableRandom random, Scenario scenario) {
         this.cluster = cluster;
         this.history = history;
         this.random = random;
-        this.usesConsistentMap = usesConsistentMap;
+        this.usesConsistentMap = scenario.hasConsistentData() && scenario.has(Trait.ORDINARY);
+        this.hasWrongClocks = MemberSettings.hasWrongClocks(scenario);
     }
 
     void browse(List<Application> serving) {
         boolean isNew = cookies.isEmpty() || random.nextInt(4) == 0;
         Cookie cookie = isNew
-                ? new Cookie(cookies.size(), usesConsistentMap && random.nextInt(3) == 0)
+                ? newCookie()
                 : cookies.get(cookies.size() - 1 - random.nextInt(Math.min(cookies.size(), RECENT_COOKIES)));
         List<Application> members = able(serving, cookie);
         if (members.isEmpty() || !cookie.page.isComplete()) {
@@ -72,7 +82,9 @@ final class Browsers {
             cookies.add(cookie);
             purposes.add(Purpose.LOG_IN);
         } else {
-            purposes.addAll(PAGES.get(random.nextInt(PAGES.size())));
+            if (!cookie.expires || random.nextBoolean()) {
+                purposes.addAll(PAGES.get(random.nextInt(PAGES.size())));
+            }
             purposes.addAll(Collections.nCopies(REQUESTS_PER_PAGE - purposes.size(), Purpose.READ));
         }
         int maxWorkMillis = random.nextBoolean() ? 1 : 20;
@@ -83,6 +95,12 @@ final class Browsers {
                         purpose,
                         1 + random.nextInt(maxWorkMillis)))
                 .toList());
+    }
+
+    /** In a consistent map, renewals need clocks that agree, as the known limits say. */
+    private Cookie newCookie() {
+        boolean isConsistent = usesConsistentMap && random.nextInt(3) == 0;
+        return new Cookie(cookies.size(), isConsistent, random.nextInt(3) == 0 && !(isConsistent && hasWrongClocks));
     }
 
     /** Reads every session at every member. */
@@ -104,12 +122,13 @@ final class Browsers {
                 cookie.isConsistent,
                 "v" + history.visits.size(),
                 cluster.now());
+        visit.timeoutMillis = cookie.expires ? SHORT_TIMEOUT_MILLIS : History.NEVER;
         history.visits.add(visit);
         return application.member().call(vertx -> {
             SessionStore store =
                     GossipSessionStore.create(vertx, cookie.isConsistent ? CONSISTENT : Application.SESSIONS);
             if (purpose == Purpose.LOG_IN) {
-                Session session = store.createSession(TIMEOUT_MILLIS);
+                Session session = store.createSession(cookie.expires ? SHORT_TIMEOUT_MILLIS : TIMEOUT_MILLIS);
                 cookie.id = session.id();
                 return flush(store, session, visit);
             }
@@ -139,9 +158,10 @@ final class Browsers {
             case LOG_OUT -> store.delete(session.id());
             case REGENERATE -> store.delete(session.regenerateId().oldId()).compose(deleted -> store.put(session));
         };
-        return flush.onComplete(
-                stored -> visit.confirmed = cluster.now(),
-                failure ->
-                        visit.isRefused = String.valueOf(failure.getMessage()).startsWith("Cannot store the session"));
+        return flush.onComplete(stored -> visit.confirmed = cluster.now(), failure -> {
+            if (String.valueOf(failure.getMessage()).startsWith("Cannot store the session")) {
+                visit.refused = cluster.now();
+            }
+        });
     }
 }

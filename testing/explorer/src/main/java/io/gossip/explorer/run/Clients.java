@@ -95,8 +95,7 @@ final class Clients {
         this.hasConsistentData = scenario.hasConsistentData();
         this.isFull = scenario.has(Trait.FULL_WORKLOAD);
         this.bus = new BusClients(cluster, history, random);
-        this.browsers = new Browsers(
-                cluster, history, simulation.random("browsers"), hasConsistentData && scenario.has(Trait.ORDINARY));
+        this.browsers = new Browsers(cluster, history, simulation.random("browsers"), scenario);
         caches.add(new CacheClients(cluster, history, random, false));
         if (hasConsistentData) {
             caches.add(new CacheClients(cluster, history, random, true));

@@ -55,7 +55,7 @@ final class MemberSettings {
     }
 
     /** The manual asks for an explicit generation if the clock can go back between two starts. */
-    private static boolean hasWrongClocks(Scenario scenario) {
+    static boolean hasWrongClocks(Scenario scenario) {
         return scenario.steps().stream().anyMatch(step -> step.action() == Action.JUMP_CLOCK);
     }
 

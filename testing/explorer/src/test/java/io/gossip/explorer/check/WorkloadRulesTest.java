@@ -155,7 +155,22 @@ class WorkloadRulesTest {
 
     @Test
     void aFlushWithoutARivalIsNotRefused() {
-        assertBreaks(Checker.PARALLEL_CHANGES, () -> visit(Purpose.ADD, one, 50, "v1").isRefused = true);
+        assertBreaks(Checker.PARALLEL_CHANGES, () -> visit(Purpose.ADD, one, 50, "v1").refused = 50_003);
+    }
+
+    @Test
+    void aSessionLastsForItsTimeoutAfterEachRequest() {
+        visit(Purpose.LOG_IN, one, 50);
+        visit(Purpose.READ, two, 58, "v50");
+        visit(Purpose.ADD, one, 68, "v50").refused = 68_003;
+        visit(Purpose.READ, two, 69);
+        history.visits.subList(2, 4).forEach(visit -> visit.confirmed = History.NEVER);
+        history.visits.forEach(visit -> visit.timeoutMillis = 10_000);
+        assertBreaks(Checker.PARALLEL_CHANGES, () -> {
+            Visit early = visit(Purpose.READ, two, 67);
+            early.timeoutMillis = 10_000;
+            early.confirmed = History.NEVER;
+        });
     }
 
     private void probe(int seconds, boolean isReady, boolean isAlive, String... problems) {
