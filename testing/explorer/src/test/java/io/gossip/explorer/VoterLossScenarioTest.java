@@ -2,7 +2,6 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
-import static io.gossip.explorer.Expect.violates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
@@ -26,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The loss of several members at once, and the settings that are meant for it. The checkers excuse much here, so the tests ask for more. */
 @Tag("slow")
 class VoterLossScenarioTest {
-    /** An open fault, which the known limits of the manual state. */
+    /** The member that stops is elected, and hands over to a leader that does not know that the blocked member is silent. */
     @Test
-    void aStopJustAfterTheLeaderWasBlockedCostsTheQuorum() {
-        violates(
+    void theGroupSurvivesAStopJustAfterTheLeaderWasBlocked() {
+        passes(
                 Scenario.of(1, 3, Seeds.PLAIN_NODE)
                         .with(Trait.NO_LIFE_LINE)
                         .with(Trait.NEW_DEFAULTS)

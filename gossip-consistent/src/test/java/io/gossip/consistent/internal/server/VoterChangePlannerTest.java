@@ -42,7 +42,10 @@ class VoterChangePlannerTest {
 
     private Change next(Set<String> staying, Set<String> gone, Set<String> leaving) {
         return planner()
-                .next(group, new VoterChangePlanner.Members(staying, staying, Set.of(), gone, leaving, false), 8);
+                .next(
+                        group,
+                        new VoterChangePlanner.Members(staying, staying, Set.of(), gone, leaving, Set.of(), false),
+                        8);
     }
 
     private static VoterChangePlanner planner() {
@@ -82,7 +85,7 @@ class VoterChangePlannerTest {
             group.add(new ReplicaStatus(new VoterId(voter, 0), true, silentMillis, true, voter, true));
         }
         var members = new VoterChangePlanner.Members(
-                letters(staying), letters(staying), Set.of(), letters(gone), letters(leaving), true);
+                letters(staying), letters(staying), Set.of(), letters(gone), letters(leaving), Set.of(), true);
 
         Change change = planner().nextKeeping(group, members, 8, mayPass);
 
@@ -128,6 +131,33 @@ class VoterChangePlannerTest {
         assertThat(next(Set.of("a", "b"), Set.of())).isEqualTo(Change.NOTHING);
         assertThat(next(Set.of(), Set.of(), Set.of("a", "b"))).isEqualTo(Change.NOTHING);
         assertThat(next(Set.of("a"), Set.of(), Set.of("b"))).isEqualTo(new Change(Step.REMOVE, new VoterId("c", 0)));
+    }
+
+    private Change nextWhenOverdue(Set<String> staying, Set<String> leaving) {
+        var members = new VoterChangePlanner.Members(staying, staying, Set.of(), Set.of(), leaving, leaving, false);
+        return planner().next(group, members, 8);
+    }
+
+    @Test
+    void anOverdueLeaveWaitsForNoSilentVoterIfAnotherOneStays() {
+        votes("b", 0);
+        votes("c", VoterChangePlanner.RESPONSE_MILLIS);
+
+        assertThat(next(Set.of("a", "c"), Set.of(), Set.of("b"))).isEqualTo(Change.NOTHING);
+        assertThat(nextWhenOverdue(Set.of("c"), Set.of("a", "b"))).isEqualTo(Change.NOTHING);
+        assertThat(nextWhenOverdue(Set.of("a", "c"), Set.of("b")))
+                .isEqualTo(new Change(Step.REMOVE, new VoterId("c", 0)));
+    }
+
+    @Test
+    void anOverdueLeaveWaitsForALearnerOnlyIfNoVoterStays() {
+        votes("b", 0);
+        learns("c", false);
+
+        assertThat(next(Set.of("a", "c"), Set.of(), Set.of("b")).step()).isEqualTo(Step.AWAIT_LEARNER);
+        assertThat(nextWhenOverdue(Set.of("c"), Set.of("a", "b")).step()).isEqualTo(Step.AWAIT_LEARNER);
+        assertThat(nextWhenOverdue(Set.of("a", "c"), Set.of("b")))
+                .isEqualTo(new Change(Step.REMOVE, new VoterId("b", 0)));
     }
 
     @Test
