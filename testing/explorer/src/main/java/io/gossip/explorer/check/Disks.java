@@ -34,11 +34,20 @@ final class Disks {
     }
 
     private boolean hasAcknowledged(Group group) {
-        return history.holds.stream().anyMatch(hold -> group.equals(hold.life.groupAt(hold.from)))
+        return history.holds.stream().anyMatch(hold -> hasServed(group, hold.group, hold.life, hold.from))
                 || history.operations.stream()
                         .anyMatch(operation -> operation.kind.isConsistent()
                                 && operation.hasSucceeded()
-                                && group.equals(operation.life.groupAt(operation.returned)));
+                                && hasServed(group, operation.group, operation.life, operation.returned));
+    }
+
+    /**
+     * A member's group is sampled, so its first success in a new group can precede the record of its move.
+     *
+     * @param named the group that the member named at the time, or null if that is not certain
+     */
+    private static boolean hasServed(Group group, @Nullable String named, Life life, double time) {
+        return named == null ? group.equals(life.groupAt(time)) && !group.copied.isEmpty() : named.equals(group.name);
     }
 
     /** {@return whether {@code keep-vote} kept a group from shrinking at a time} Only a voter whose files are lost may be removed without a successor. */

@@ -828,6 +828,22 @@ class CheckerTest {
     }
 
     @Test
+    void aSuccessJustAfterARestartIsNotOneOfTheFormerGroup() {
+        history.hasDisks = true;
+        end(one, 50, Ending.CRASHED);
+        end(two, 50, Ending.CRASHED);
+        recover("no quorum", false, 190_000, null);
+        hold(three, 1, 190.05, 191).group = "second";
+        assertExcused(Checker.RECOVERY, Reason.NOTHING_ACKNOWLEDGED);
+
+        succeed(three, 190.05, MAP_GET, null, null).group = null;
+        assertFails(Checker.RECOVERY);
+
+        first.copied.clear();
+        assertExcused(Checker.RECOVERY, Reason.NOTHING_ACKNOWLEDGED);
+    }
+
+    @Test
     void withDisksOnlyLostDirectoriesExcuseALostQuorumOrAnOperator() {
         history.hasDisks = true;
         end(one, 50, Ending.CRASHED);
