@@ -69,6 +69,32 @@ class FailedDiskTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneOfTwoInitialVotersMayStopBeforeItHasStoredItsReplica(boolean restartsBoth) {
+        DurableCluster.run(cluster -> {
+            cluster.start(0);
+            Fault fault = cluster.host(0).disk().fill();
+            cluster.start(1);
+            cluster.await(() -> cluster.status(1).isVoter());
+            String group = cluster.status(1).group();
+            cluster.stop(0);
+            fault.end();
+            if (restartsBoth) {
+                cluster.stop(1);
+                cluster.start(1);
+            }
+
+            cluster.start(0);
+
+            assertThat(cluster.add(0, 5)).isEqualTo(5);
+            cluster.powerOff(0, 1);
+            cluster.start(0, 1);
+            assertThat(cluster.counter(0)).isEqualTo(5);
+            assertThat(cluster.status(0).group()).isEqualTo(group);
+        });
+    }
+
     @Test
     void aVoterThatWasReplacedMeanwhileCanBecomeOneAgain() {
         DurableCluster.run(cluster -> {

@@ -56,6 +56,11 @@ public interface StorageGossip {
         return false;
     }
 
+    /** {@return whether a member starts, when invited, an initial voter that an earlier process with its node id has not stored} */
+    default boolean adoptsVoters(String member) {
+        return false;
+    }
+
     /** {@return whether a member has {@code keep-vote}} A member that gossip does not know is taken to be like this one. */
     default boolean keepsVote(String member) {
         return false;

@@ -13,6 +13,7 @@ import io.gossip.consistent.internal.group.RaftMessageRoute;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.StoredGroup;
+import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
@@ -22,6 +23,7 @@ import io.gossip.consistent.internal.storage.StoredReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -210,6 +212,10 @@ final class GroupSwitcher {
         groups.tick(voter != null && self.equals(voter.leader()));
         reviewRivals(elapsedMillis);
         local.deleteRetiredLogs();
+        RaftReplicaServer current = replica();
+        if (current != null) {
+            inviteSuccessor(current);
+        }
     }
 
     /** {@return the running time for which this member's operations have been failing} */
@@ -405,12 +411,48 @@ final class GroupSwitcher {
             long admission,
             List<List<StateMachineSnapshotEntry>> exportedState) {
         joinGroup(initialVoters.group());
-        if (initialVoters.group().equals(group())
-                && !environment.isLite()
-                && !member.hasLeft.getAsBoolean()
-                && local.becomeRunning(initialVoters, admission, exportedState)) {
+        if (!initialVoters.group().equals(group()) || environment.isLite() || member.hasLeft.getAsBoolean()) {
+            return;
+        }
+        String predecessor =
+                admission == 0 && !initialVoters.members().contains(self) ? predecessorOf(self, initialVoters) : null;
+        boolean hasStarted = predecessor == null
+                ? local.becomeRunning(initialVoters, admission, exportedState)
+                : local.adopt(initialVoters, new VoterId(predecessor, 0));
+        if (hasStarted) {
             refresh();
         }
+    }
+
+    /**
+     * Invites the successor of the other one of two initial voters, which may have ended before it had stored its replica. Each election
+     * needs both voters. So while this one is in term 0, the other has promised nothing that counts, and may begin empty.
+     */
+    private void inviteSuccessor(RaftReplicaServer voter) {
+        InitialRaftGroupConfiguration initial = voter.initialVoters();
+        if (initial.members().size() != 2 || !voter.isBeforeFirstElection() || voter.isPaused()) {
+            return;
+        }
+        Set<String> live = groups.peers().live().keySet();
+        for (String other : live) {
+            String predecessor = predecessorOf(other, initial);
+            if (predecessor != null
+                    && !predecessor.equals(voter.self().member())
+                    && !live.contains(predecessor)
+                    && environment.storage().adoptsVoters(other)) {
+                member.sender.accept(
+                        RaftMessageRoute.direct(other), new ConsistentDataMessage.StartReplica(initial, 0));
+            }
+        }
+    }
+
+    /** {@return the initial voter that was another process with the same node id, or null} */
+    private static @Nullable String predecessorOf(String process, InitialRaftGroupConfiguration initial) {
+        return initial.members().stream()
+                .filter(voter ->
+                        !voter.equals(process) && StoredLogs.nodeId(voter).equals(StoredLogs.nodeId(process)))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Stops the replica, which no later process resumes. */

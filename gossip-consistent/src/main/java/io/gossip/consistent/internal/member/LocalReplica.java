@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Owns the {@linkplain ReplicaState state} of a member's replica, with one method for each transition. Not thread-safe.
  *
- * <p>A voter is started empty at most once, because a second start would forget its votes and its log.
+ * <p>A voter is started empty at most once, because a second start would forget its votes and its log. Only one that has never been
+ * stored, and so has never been heard, is started again.
  *
  * <p>A resumed replica may lack entries that a live member knows to be committed. Usually it has just been down, and it votes and
  * catches up. It does not lead meanwhile, which costs nothing: only voters that have forgotten entries could elect it. A sole voter
@@ -167,12 +168,28 @@ final class LocalReplica {
         }
         storeCommitted();
         becomeNone();
-        VoterId id = new VoterId(self, admission);
+        begin(initialVoters, new VoterId(self, admission), exportedState);
+        return true;
+    }
+
+    /** Starts an earlier process's initial voter empty, unless this directory has any trace of a log; {@return whether it was started} */
+    boolean adopt(InitialRaftGroupConfiguration initialVoters, VoterId voter) {
+        if (!(state instanceof None) || !storage.isDurable() || storage.bootstrapObstacle() != null) {
+            return false;
+        }
+        environment.storage().announce(new StorageGossip.Claim(initialVoters.group(), voter));
+        begin(initialVoters, voter, List.of());
+        return true;
+    }
+
+    private void begin(
+            InitialRaftGroupConfiguration initialVoters,
+            VoterId id,
+            List<List<StateMachineSnapshotEntry>> exportedState) {
         RaftReplicaServer server = newServer(initialVoters, id, storage.begin(initialVoters, id));
         member.wake().run();
         server.start(exportedState);
         enter(new Running(server));
-        return true;
     }
 
     /** Stops the replica, which no later process resumes. */

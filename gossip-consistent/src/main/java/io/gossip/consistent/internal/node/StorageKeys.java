@@ -32,6 +32,9 @@ final class StorageKeys implements StorageGossip {
     /** The capability of a member with {@code keep-vote}, whether it has a directory or not. */
     static final String KEEP_CAPABILITY = "raft-keep";
 
+    /** The capability of a member with a directory that {@linkplain #adoptsVoters adopts} an initial voter. */
+    static final String ADOPT_CAPABILITY = "raft-adopt";
+
     private static final int MAX_VOTERS = 8;
     private static final String WITHDRAWN = ReservedKeys.GROUP + "-withdrawn";
     private static final String KEPT = ReservedKeys.GROUP + "-kept";
@@ -157,6 +160,12 @@ final class StorageKeys implements StorageGossip {
     @Override
     public boolean isDurable(String name) {
         return announces(name, CAPABILITY);
+    }
+
+    @Override
+    public boolean adoptsVoters(String name) {
+        Member member = members.named(name);
+        return member != null && member.announced(Capabilities.KEY).contains(ADOPT_CAPABILITY);
     }
 
     @Override
