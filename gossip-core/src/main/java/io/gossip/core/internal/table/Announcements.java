@@ -5,7 +5,9 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.state.KeyChange;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,19 +40,14 @@ final class Announcements {
         }
     }
 
-    private final List<Entry> entries = new ArrayList<>(0);
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
 
     /** Spares the changes of application keys a pass over the entries. */
     private boolean wasEverOutdated;
 
     @Nullable
     Entry find(String key) {
-        for (Entry entry : entries) {
-            if (entry.change.key().equals(key)) {
-                return entry;
-            }
-        }
-        return null;
+        return entries.get(key);
     }
 
     /** {@return the keys that were set or dropped} */
@@ -64,34 +61,36 @@ final class Announcements {
         }
         for (KeyChange change : keys.changes()) {
             if (ReservedKeys.isReserved(change.key()) && change.key().indexOf('/') < 0) {
-                entries.remove(find(change.key()));
+                entries.remove(change.key());
                 if (Member.valueOf(change) != null && entries.size() < MAX_KEYS) {
-                    entries.add(new Entry(change));
+                    entries.put(change.key(), new Entry(change));
                 }
                 changed.add(change.key());
             }
         }
         if (Long.compareUnsigned(keys.maxVersion(), keys.lastGcVersion()) >= 0) {
-            entries.removeIf(entry -> entry.isOutdated
-                    && !PERMANENT.contains(entry.change.key())
-                    && Long.compareUnsigned(entry.change.version(), keys.maxVersion()) <= 0
-                    && changed.add(entry.change.key()));
+            entries.values()
+                    .removeIf(entry -> entry.isOutdated
+                            && !PERMANENT.contains(entry.change.key())
+                            && Long.compareUnsigned(entry.change.version(), keys.maxVersion()) <= 0
+                            && changed.add(entry.change.key()));
         }
         return changed;
     }
 
     void outdate() {
         wasEverOutdated = true;
-        entries.forEach(entry -> entry.isOutdated = true);
+        entries.values().forEach(entry -> entry.isOutdated = true);
     }
 
     void dropLongOutdatedValues() {
-        entries.removeIf(entry -> entry.isOutdated
-                && entry.change.key().length() + entry.change.value().length() > MAX_RETAINED_CHARS);
+        entries.values()
+                .removeIf(entry -> entry.isOutdated
+                        && entry.change.key().length() + entry.change.value().length() > MAX_RETAINED_CHARS);
     }
 
     /** The capabilities stay, because the eviction of signed keys looks the same, and a recovery of Raft needs them. */
     void revoke() {
-        entries.removeIf(entry -> !entry.change.key().equals(ReservedKeys.CAN));
+        entries.keySet().removeIf(key -> !key.equals(ReservedKeys.CAN));
     }
 }
