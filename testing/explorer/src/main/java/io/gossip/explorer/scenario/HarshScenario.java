@@ -10,8 +10,8 @@ final class HarshScenario extends RandomScenario {
     private static final long MIN_FAULT_PHASE_MILLIS = 60_000;
     private static final long MAX_FAULT_PHASE_MILLIS = 180_000;
 
-    /** Two scenarios in three are brief: half as long, and with about this many steps at most. They try more settings for the same CPU time. */
-    private static final int BRIEF_STEPS = 80;
+    /** Waits for a start or an end do not count towards the fault phase, so without this limit one seed could take minutes of CPU time. */
+    private static final int MAX_STEPS = 160;
 
     /** Longer than the ten minutes for which tombstones are kept. */
     private static final long LONG_FAULT_MILLIS = 660_000;
@@ -73,10 +73,11 @@ final class HarshScenario extends RandomScenario {
         if (restored > 0) {
             scenario = scenario.copyDisk(restored);
         }
-        boolean isBrief = !oneIn(3) || scenario.has(Trait.SECRET); // TLS handshakes make each start expensive
-        long endMillis =
-                nowMillis + random.nextLong(MIN_FAULT_PHASE_MILLIS, MAX_FAULT_PHASE_MILLIS) / (isBrief ? 2 : 1);
-        while (nowMillis < endMillis && (!isBrief || scenario.steps().size() < BRIEF_STEPS)) {
+        // Scenarios of half the length try more settings for the same CPU time. TLS handshakes make each start
+        // expensive.
+        int divisor = !oneIn(3) || scenario.has(Trait.SECRET) ? 2 : 1;
+        long endMillis = nowMillis + random.nextLong(MIN_FAULT_PHASE_MILLIS, MAX_FAULT_PHASE_MILLIS) / divisor;
+        while (nowMillis < endMillis && scenario.steps().size() < MAX_STEPS / divisor) {
             if (hasDisks() && !oneIn(3)) {
                 if (running.contains(restored) && oneIn(4)) {
                     // The leader goes on, and remembers what the replica has acknowledged.
