@@ -149,6 +149,30 @@ class AgingTest {
     }
 
     @Test
+    void theVotersForgetSinceWhenAMemberThatHasLeftWasStopping() {
+        Fleet.run(SEED, fleet -> {
+            fleet.start(3, 0);
+            String leader = fleet.group(fleet.data.get(0)).leader();
+            Member follower = fleet.data.stream()
+                    .filter(member -> !member.host().toString().equals(leader))
+                    .findFirst()
+                    .orElseThrow();
+            Member leading = fleet.data.stream()
+                    .filter(member -> member.host().toString().equals(leader))
+                    .findFirst()
+                    .orElseThrow();
+            fleet.simulation.network().cut(follower.host(), leading.host()); // prolongs the stop
+
+            fleet.simulation.await(follower.stop());
+            fleet.data.remove(follower);
+            fleet.simulation.sleep(ofSeconds(20));
+
+            assertThat(total(census(fleet.data), "VoterChangeExecutor.stoppingSinceNanos"))
+                    .isZero();
+        });
+    }
+
+    @Test
     void theCensusFindsTimersAndConsumersThatStay() {
         Fleet.run(SEED, fleet -> {
             fleet.options.setExpectedMembers(1);
