@@ -79,6 +79,30 @@ class StartHoldTest {
     }
 
     @Test
+    void aMemberStaysHeldWhileItsSeedNodesAreLiveWithoutTheirKeys() {
+        run(StartHold.SEEDS, cluster -> {
+            cluster.listSeeds(4);
+            Member plain = cluster.hosts.get(3).startNode(new GossipNodeOptions(cluster.options));
+            cluster.form();
+            cluster.simulation.await(plain.stop());
+            Fault partition = cluster.cutOff(3);
+            Member added = cluster.start(3);
+            cluster.sleep(4);
+            List<Fault> cuts = cluster.hosts.stream()
+                    .limit(3)
+                    .map(old -> cluster.simulation.network().cut(added.host(), old))
+                    .toList();
+            partition.end();
+
+            assertThat(cluster.becomesReady(added, 15)).isFalse();
+            cuts.forEach(Fault::end);
+
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(10);
+            cluster.assertDataAt(added);
+        });
+    }
+
+    @Test
     void aHeldMemberThatMeetsTheClusterThroughTheFallbackWaitsForAllEntries() {
         run(StartHold.SEEDS, cluster -> {
             cluster.options.setExpectedMembers(null);

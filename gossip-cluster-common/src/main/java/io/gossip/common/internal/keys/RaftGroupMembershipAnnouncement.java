@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  *     group yet
  */
 public record RaftGroupMembershipAnnouncement(int port, String text) {
+    /** The capability that a member announces just before its group, unless its release is older than the capability. */
+    public static final String CAPABILITY = "raft-v2";
+
     /** The suffix of the text for a voter that is not the leader. */
     public static final String VOTER = " voter";
 

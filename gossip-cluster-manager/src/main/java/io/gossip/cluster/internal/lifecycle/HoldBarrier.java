@@ -127,7 +127,7 @@ final class HoldBarrier {
                 others,
                 hasEntriesOf(serving),
                 rollCall.succeeded(),
-                seeds.silence(access),
+                seeds.silence(access, before == Hold.State.HELD_FOR_SEEDS),
                 NodeInternals.of(node).members().self().announces(EventBusReservedKeys.CLOSING));
         Answer answer = machine.step(facts, maps.replica().runningMillis());
         maps.replica().setAwaitsEntries(answer instanceof Answer.Wait && !facts.hasEntries());

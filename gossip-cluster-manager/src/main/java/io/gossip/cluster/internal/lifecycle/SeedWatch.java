@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
+import io.gossip.common.internal.seeds.PendingKeys;
 import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
@@ -9,6 +10,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Collects the evidence for {@link SeedSilence} while a member is not ready. Confined to the context of the node. */
 final class SeedWatch {
@@ -48,15 +50,25 @@ final class SeedWatch {
         }
     }
 
-    /** {@return the current evidence} Ends the port tests of the last poll. */
-    SeedSilence silence(ClusterAccess access) {
-        List<GossipAddress> silent = probe.mayBeCutOff(access);
+    /**
+     * {@return the current evidence} Ends the port tests of the last poll. Once silent seed nodes hold the member, a seed node stays
+     * silent until its keys can show whether it serves.
+     */
+    SeedSilence silence(ClusterAccess access, boolean isHeldForSeeds) {
+        List<GossipAddress> pending = isHeldForSeeds
+                ? PendingKeys.at(node, environment.nanoTime()).stream()
+                        .filter(access.seedAddresses()::contains)
+                        .filter(presence::isLiveAt)
+                        .toList()
+                : List.of();
+        List<GossipAddress> silent = Stream.concat(probe.mayBeCutOff(access).stream(), pending.stream())
+                .toList();
         List<List<GossipAddress>> answers = NodeInternals.of(node).seedAnswers();
         boolean isUnresolved = access.seedAddresses().isEmpty()
                 && !answers.isEmpty()
                 && answers.stream().allMatch(List::isEmpty);
         return isUnresolved && presence.isAlone()
                 ? SeedSilence.UNRESOLVED
-                : SeedSilence.of(silent, answers, isStrict || presence.isAlone());
+                : SeedSilence.of(silent, answers, isStrict || presence.isAlone() || !pending.isEmpty());
     }
 }

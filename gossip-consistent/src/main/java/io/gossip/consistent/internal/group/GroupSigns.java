@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param isAnnounced whether a member that may still be running has announced a group
  * @param hasFixedPort whether others can know this member's address before they hear from it
  * @param lowerPorts the number of live members on lower ports of local discovery
+ * @param pending the addresses of the members whose keys, which may name a group, have not arrived
  * @param seeds the seed nodes, or null until they have been checked
  */
 public record GroupSigns(
@@ -18,6 +19,7 @@ public record GroupSigns(
         boolean isAnnounced,
         boolean hasFixedPort,
         int lowerPorts,
+        List<String> pending,
         @Nullable Seeds seeds) {
     /**
      * The result of a check of the seed nodes.

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@link Answer.Fail} if this member's disk may hide a group, if {@code existing-group} says that there is one, or if it has
  *       heard of one whose voters keep their votes, and so outlives their processes. No timeout changes that.
- *   <li>{@link Answer.Wait} while there are signs of a group that it cannot reach. A seed list may also name hosts that no longer
- *       exist, so the wait ends at {@code bootstrap-timeout}, but not while {@code start-hold} holds the member.
+ *   <li>{@link Answer.Wait} while there are signs of a group that it cannot reach, or the keys of a member have not arrived. A seed
+ *       list may also name hosts that no longer exist, so the wait ends at {@code bootstrap-timeout}, but not while
+ *       {@code start-hold} holds the member.
  *   <li>{@link Answer.Proceed} otherwise. The member then accepts proposals, and {@link #mayPropose} tells when it makes its own.
  * </ul>
  *
@@ -120,9 +121,13 @@ final class BootstrapGate {
     /** {@return a clause that says why an unreachable group may exist, or null if nothing suggests one} It ignores the timeout. */
     @Nullable
     String doubt(GroupSigns signs, long nowMillis) {
-        if (isSolo()) {
-            return null;
-        }
+        String doubt = isSolo() ? null : unreachable(signs, nowMillis);
+        return doubt != null || signs.pending().isEmpty()
+                ? doubt
+                : "the keys of the members at " + signs.pending() + " have not arrived";
+    }
+
+    private @Nullable String unreachable(GroupSigns signs, long nowMillis) {
         GroupSigns.Seeds seeds = signs.seeds();
         if (signs.isAnnounced()) {
             return "gossip reports an existing group whose members are unreachable";

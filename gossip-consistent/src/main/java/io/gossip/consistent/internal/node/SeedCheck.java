@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.common.internal.seeds.PendingKeys;
 import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.consistent.internal.group.BootstrapTiming;
@@ -67,7 +68,14 @@ final class SeedCheck {
 
     GroupSigns signs(boolean isAnnounced) {
         return new GroupSigns(
-                isDeclared, isAnnounced, hasFixedPort, liveLowerPorts(), seeds == null ? null : describeSeeds());
+                isDeclared,
+                isAnnounced,
+                hasFixedPort,
+                liveLowerPorts(),
+                PendingKeys.at(node, environment.nanoTime()).stream()
+                        .map(GossipAddress::toString)
+                        .toList(),
+                seeds == null ? null : describeSeeds());
     }
 
     private int liveLowerPorts() {

@@ -45,6 +45,7 @@ class BootstrapGateTest {
                 words.contains("announced"),
                 !words.contains("ephemeral"),
                 (int) words.stream().filter(word -> word.startsWith("lower")).count(),
+                words.contains("pending") ? List.of("address") : List.of(),
                 words.contains("unchecked") ? null : seeds);
         return new BootstrapGate.Facts(
                 words.contains("disk") ? "a damaged log" : null,
@@ -87,6 +88,8 @@ class BootstrapGateTest {
             3, live neighbor held,          0,     0
             3, live neighbor silent,    60000, 60000
             3, live neighbor announced, 60000, 60000
+            3, live neighbor pending,   60000, 60000
+            3, live pending held,          -1,    -1
             3, unchecked,               60000, 60000
             3, unresolved,              60000, 60000
             3, silent held,                -1,    -1
@@ -98,6 +101,7 @@ class BootstrapGateTest {
             1, unchecked ephemeral,         0,     0
             1, announced,                   0,  4000
             1, announced ephemeral,         0,  3000
+            1, pending ephemeral,       60000, 60000
             1, lower1,                      0, 10000
             1, lower1 lower2,               0, 20000
             1, disk,                       -1,    -1

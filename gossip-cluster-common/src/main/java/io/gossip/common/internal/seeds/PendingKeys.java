@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.seeds;
+
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.table.Capabilities;
+import io.gossip.core.internal.table.Member;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds the members whose keys may still be on their way, so that an absent key proves nothing about their group or their data.
+ *
+ * <p>One heartbeat makes a member live, but its keys take further round trips, and arrive in parts. A Rust member may have no keys,
+ * and a member that has left its group has no group key, so each wait has a limit.
+ */
+public final class PendingKeys {
+    /** The wait if nothing shows that the member has further keys. */
+    private static final long SHORT_WAIT_MILLIS = 3_000;
+
+    private static final long LONG_WAIT_MILLIS = 30_000;
+
+    private PendingKeys() {}
+
+    /** {@return the addresses of those members} Must be called on the context of the node. */
+    public static List<GossipAddress> at(GossipNode node, long nowNanos) {
+        NodeInternals internals = NodeInternals.of(node);
+        return internals
+                .members()
+                .others(true)
+                .filter(member -> arePending(
+                        member,
+                        internals.isRefilling(member.identity()) || internals.isUnanswered(member.identity()),
+                        nowNanos))
+                .map(member -> member.identity().gossipAddress())
+                .toList();
+    }
+
+    /** Decides for one member; {@code isBehind} says whether the engine is refilling its copy, or has asked for it in vain. */
+    static boolean arePending(Member member, boolean isBehind, long nowNanos) {
+        if (!member.isLiveOrJoining()
+                || member.isProbablyGone()
+                || member.announces(ReservedKeys.GROUP)
+                || member.announces(ReservedKeys.GROUP_CLIENT)) {
+            return false;
+        }
+        boolean areExpected =
+                isBehind || member.announced(Capabilities.KEY).contains(RaftGroupMembershipAnnouncement.CAPABILITY);
+        if (!areExpected && member.announces(ReservedKeys.CAN)) {
+            return false;
+        }
+        long limitMillis = areExpected && member.isLive() ? LONG_WAIT_MILLIS : SHORT_WAIT_MILLIS;
+        return nowNanos - member.changedAtNanos() < TimeUnit.MILLISECONDS.toNanos(limitMillis);
+    }
+}

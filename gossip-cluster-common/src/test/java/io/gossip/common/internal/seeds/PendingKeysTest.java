@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.seeds;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.state.KeyChange;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PendingKeysTest {
+    private static final NodeIdentity SELF = new NodeIdentity("self", 1, GossipAddress.parse("192.0.2.1:7280"));
+    private static final NodeIdentity OTHER = new NodeIdentity("other", 1, GossipAddress.parse("192.0.2.2:7280"));
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # state, keys,                      copy is behind, seconds
+            live,    zone=a,                     false,  3
+            live,    zone=a,                     true,  30
+            live,    can=resume,                 false,  0
+            live,    can=resume,                 true,  30
+            live,    can=raft-v2,                false, 30
+            live,    can=raft-v2 group=1,        true,   0
+            live,    can=raft-v2 group-client=1, true,   0
+            listed,  zone=a,                     true,   3
+            listed,  can=resume,                 false,  0
+            left,    can=raft-v2,                true,   0
+            """)
+    void waitsOnlyForKeysThatMayStillArrive(String state, String keys, boolean isBehind, int seconds) {
+        MemberTable table = new MemberTable(SELF, id -> false, 0);
+        ClusterEvent event = switch (state) {
+            case "live" -> new ClusterEvent.MemberAlive(OTHER);
+            case "left" -> new ClusterEvent.MemberLeft(OTHER);
+            default -> new ClusterEvent.MemberDead(OTHER);
+        };
+        List<KeyChange> changes = Stream.of(keys.split(" ", -1))
+                .map(entry -> entry.split("=", -1))
+                .map(entry -> new KeyChange(ReservedKeys.PREFIX + entry[0], entry[1], 1, KeyChange.Kind.SET))
+                .toList();
+        Member member = table.apply(List.of(event, new ClusterEvent.KeysChanged(OTHER, false, 1, 0, changes)), 0)
+                .get(0)
+                .member();
+
+        assertThat(IntStream.range(0, 100).filter(at -> PendingKeys.arePending(member, isBehind, SECONDS.toNanos(at))))
+                .hasSize(seconds);
+    }
+}
