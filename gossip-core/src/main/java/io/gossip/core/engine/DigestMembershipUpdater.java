@@ -280,6 +280,7 @@ final class DigestMembershipUpdater {
     }
 
     private void heartbeatRose(int slot, boolean ordinary, boolean isDirect, Context context) {
+        boolean mayBeStale = !ordinary && !isDirect && mayHaveEnded(members.index.at(slot), context.nowNanos());
         if (ordinary || isDirect || isStarting(members.index.at(slot), context.nowNanos())) {
             HeartbeatArrivalRecorder.heard(members, slot, context.listenedNanos());
         } else {
@@ -288,7 +289,6 @@ final class DigestMembershipUpdater {
         if (!ordinary) {
             TrackedMember member = members.index.at(slot);
             member.markHeard();
-            boolean mayBeStale = !isDirect && !member.isLive() && isOld(member.deadSinceNanos(), context.nowNanos());
             members.revivalProbes.heartbeatRose(member, mayBeStale, context.nowNanos());
             expireLeave(member, context.nowNanos());
             if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
@@ -299,6 +299,16 @@ final class DigestMembershipUpdater {
             }
             members.tryBecomeLive(member, context.listenedNanos(), context.nowNanos());
         }
+    }
+
+    /**
+     * Returns whether a member may have ended unnoticed, so that a relayed heartbeat may be one of its last. Call it before the arrival
+     * is recorded. The detector's verdict counts at once, because it can come at any time in a partition, and because it discards the
+     * samples, without which a second verdict takes several times as long.
+     */
+    private boolean mayHaveEnded(TrackedMember member, long nowNanos) {
+        boolean hasTimedOut = member.wasEverLive() && members.detector.samples(member.slot()) == 0;
+        return !member.isLive() && (hasTimedOut || member.isInDoubt() || isOld(member.deadSinceNanos(), nowNanos));
     }
 
     /** Members that start together do not all contact each other, so they depend on relayed heartbeats. Their fast rounds last one interval. */

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks a member that has long been dead whether it runs, before relayed heartbeats revive it. If it ended behind a partition, its last
+ * Asks a member that has timed out or long been dead whether it runs, before relayed heartbeats revive it. If it ended behind a partition, its last
  * heartbeats arrive only after the healing, and peers may disagree on them, which looks like a return.
  *
  * <p>The member stays dead until it sends a heartbeat itself. Relayed ones suffice once they have kept rising for some rounds, because
@@ -33,7 +33,7 @@ public final class RevivalProbes {
         probesInRound = 0;
     }
 
-    /** Records an increase of a heartbeat. {@code mayBeStale} says that it was relayed, and that the member has long been dead. */
+    /** Records an increase of a heartbeat. {@code mayBeStale} says that it was relayed, and that the member may have ended. */
     public void heartbeatRose(TrackedMember member, boolean mayBeStale, long nowNanos) {
         Doubt former = member.doubt;
         member.doubt = null;

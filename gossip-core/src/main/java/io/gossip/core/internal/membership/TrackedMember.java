@@ -299,6 +299,11 @@ public final class TrackedMember {
         return isLive() && excusedNanos > 0 && silenceNanos < excusedNanos;
     }
 
+    /** Returns whether relayed heartbeats have risen, and {@link RevivalProbes} does not believe them yet. */
+    public boolean isInDoubt() {
+        return doubt != null;
+    }
+
     void markUnreachable() {
         unreachable = true;
     }
