@@ -329,10 +329,16 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
-        whileJoined(
-                running ->
-                        afterUpdates(running, running.onContext(() -> registry().registrations(address))),
-                promise);
+        ClusterManagerRuntime running = runtime;
+        if (running == null) {
+            promise.fail(new IllegalStateException(ClusterManagerLookup.NOT_JOINED));
+        } else {
+            listeners.afterEarlierLookups(
+                    address,
+                    running.onContext(() -> registry().registrations(address)),
+                    NodeInternals.of(running.node()).callbacks().promise(),
+                    promise);
+        }
     }
 
     private <T> Future<T> afterUpdates(ClusterManagerRuntime running, Future<T> result) {

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests what relayed heartbeats do to a member that the failure detector has just declared dead. */
 class RevivalTest {
     private final VirtualCluster cluster = new VirtualCluster(11);
-    private final VirtualCluster.Node observer = cluster.start("observer", 1, 1, Map.of(), settings -> settings.quickStart(true));
+    private final VirtualCluster.Node observer =
+            cluster.start("observer", 1, 1, Map.of(), settings -> settings.quickStart(true));
     private final VirtualCluster.ScriptedPeer silent = cluster.liveScriptedPeer(observer, 2, "silent");
     private final VirtualCluster.ScriptedPeer relay = cluster.liveScriptedPeer(observer, 3, "relay");
     private final NodeIdentity identity = silent.identity("silent", 1);

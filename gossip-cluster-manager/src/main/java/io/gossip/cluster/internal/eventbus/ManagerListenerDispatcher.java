@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.eventbus;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.transport.internal.environment.Environment;
+import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -37,6 +38,10 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
     private record Bound<L>(L listener, @Nullable Context context) {}
 
     private final Map<String, Integer> queuedUpdates = new ConcurrentHashMap<>();
+
+    /** The end of the latest lookup of each address, while one is under way. */
+    private final Map<String, Future<Void>> lookups = new ConcurrentHashMap<>();
+
     private volatile Environment.@Nullable Pool routing;
     private volatile @Nullable Context worker;
     private volatile @Nullable Bound<NodeListener> nodes;
@@ -76,6 +81,35 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
             executor(bound == null ? null : bound.context()).execute(() -> caller.handle(outcome));
         });
         return caller.future();
+    }
+
+    /**
+     * Like {@link #afterUpdates}, but also waits until the previous lookup of the address has been handled. The bus queues the messages
+     * of all senders behind a lookup, and forgets that queue if the address loses its last consumer. Its next lookup may come from another
+     * context, and must not release later messages first.
+     */
+    public <T> void afterEarlierLookups(String address, Future<T> result, Promise<T> caller, Completable<T> handler) {
+        Promise<Void> handled = Promise.promise();
+        Completable<T> finish = (found, failure) -> {
+            try {
+                handler.complete(found, failure);
+            } finally {
+                lookups.remove(address, handled.future());
+                handled.complete();
+            }
+        };
+        caller.future().onComplete(finish);
+        Future<Void> previous = lookups.put(address, handled.future());
+        Future<T> due = previous == null ? result : previous.transform(done -> result);
+        Promise<T> updated = Promise.promise();
+        updated.future().onComplete((found, failure) -> {
+            try {
+                caller.complete(found, failure);
+            } catch (RejectedExecutionException e) {
+                finish.complete(found, failure); // the caller's worker pool was closed, but other senders still wait
+            }
+        });
+        afterUpdates(due, updated);
     }
 
     /**
