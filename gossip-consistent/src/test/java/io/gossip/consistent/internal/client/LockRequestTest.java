@@ -3,8 +3,13 @@ package io.gossip.consistent.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
+import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +66,33 @@ class LockRequestTest extends SimulatedGroupTestBase {
     void anAttemptWithoutTimeoutGetsALockWhoseReleaseIsNotYetCommitted() {
         HeldLock held = await(leader.member.acquire("lock", 0));
         held.release();
+
+        assertThat(await(leader.member.acquire("lock", 0)).token()).isGreaterThan(held.token());
+    }
+
+    @Test
+    void aDelayedAttemptWithoutTimeoutTakesNoLockAfterItsRepetitionWasRejected() {
+        HeldLock held = await(leader.member.acquire("lock", 0));
+        List<ConsistentDataMessage> attempts = new ArrayList<>();
+        world.beforeSend((sender, message) -> {
+            if (message instanceof ConsistentDataMessage.Call call
+                    && call.request().command() instanceof Acquire) {
+                attempts.add(message);
+            }
+        });
+        world.cutLinkOneWay(follower, leader);
+        CompletableFuture<HeldLock> request = follower.member.acquire("lock", 0);
+        world.run(100);
+        world.heal();
+        world.runUntil(request::isDone, 10_000);
+        assertThat(request).isCompletedExceptionally();
+        assertThat(attempts).hasSizeGreaterThan(1);
+
+        world.dropMessagesFrom(follower); // its next call would settle the attempt
+        held.release();
+        world.run(100);
+        leader.member.received(follower.name, ConsistentDataMessageCodec.write(attempts.get(0)));
+        world.run(100);
 
         assertThat(await(leader.member.acquire("lock", 0)).token()).isGreaterThan(held.token());
     }

@@ -15,6 +15,7 @@ import io.gossip.consistent.internal.state.StateMachineResponse.CounterValue;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +96,27 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
     }
 
     @Test
+    void doesNotRecoverBesideALearnerThatTheLostLeaderMayHavePromoted() {
+        start(1, settings(2), 2);
+        Machine leader = world.leader();
+        Machine survivor = follower();
+        Machine third = world.start("third");
+        world.runUntil(() -> third.member.replica() != null, 10_000);
+        world.cutLinkOneWay(leader, survivor);
+        assertThat(increment(leader)).isOne();
+        assertThat(survivor.member.view().voters()).hasSize(2);
+
+        world.kill(leader);
+        world.heal();
+        world.partition(List.of(third));
+        world.restart(leader);
+        world.run(20_000);
+        world.heal();
+
+        assertThat(increment(survivor)).isEqualTo(2);
+    }
+
+    @Test
     void doesNotTrustItsLogIfTheLostVoterRanTheOldVersion() {
         world = new SimulatedWorld(1, settings(2));
         Machine survivor = world.start("new");
@@ -162,6 +184,25 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         assertThat(increment(successor)).isEqualTo(2);
         assertThat(await(successor.member.acquire("lock", 10_000)).token()).isGreaterThan(token);
         assertThat(world.errors).singleElement().asString().contains("are lost");
+    }
+
+    @Test
+    void aVoterWaitsForTheTurnOfOneThatIsSlightlyLate() {
+        RaftMemberSettings fiveVoters =
+                new RaftMemberSettings(3, true, 5, LEASE_MILLIS, 10_000, 60_000, 15_000, Long.MAX_VALUE);
+        world = new SimulatedWorld(1, fiveVoters);
+        List<Machine> machines =
+                IntStream.range(0, 5).mapToObj(i -> world.start("m" + i)).toList();
+        awaitVoters(5);
+        String former = machines.get(0).member.view().group();
+        machines.subList(2, 5).forEach(world::kill);
+        world.run(10_000);
+        world.freeze(machines.get(0), 1_000);
+
+        world.runUntil(() -> world.errors.stream().anyMatch(error -> error.startsWith("Replaced")), 30_000);
+
+        assertThat(machines.get(0).member.view().group()).isNotEqualTo(former);
+        assertThat(machines.get(1).member.view().group()).isEqualTo(former);
     }
 
     @Test

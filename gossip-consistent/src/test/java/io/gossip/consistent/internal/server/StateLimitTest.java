@@ -69,6 +69,24 @@ class StateLimitTest extends SimulatedGroupTestBase {
         assertAllHave(100, 101, 102, 103, 104, 110, 111, 112, 113, 114);
     }
 
+    @Test
+    void aRepeatedWriteGetsItsFirstResultAlthoughTheStateHasBecomeFull() {
+        IntStream.range(100, 109).forEach(name -> add(name, 1));
+        Machine leader = world.leader();
+        Machine client = follower();
+        world.cutLinkOneWay(leader, client);
+        var write = client.member.call(new Add("109", 1));
+        world.run(100);
+        assertThat(await(leader.member.call(new Add("109", -1))).value()).isZero();
+        await(leader.member.call(new Add("110", 1)));
+        assertThat(write).isNotDone();
+
+        world.heal();
+
+        assertThat(await(write).value()).isOne();
+        assertAllHave(100, 101, 102, 103, 104, 105, 106, 107, 108, 110);
+    }
+
     private long add(int name, long amount) {
         return await(follower().member.call(new Add("" + name, amount))).value();
     }
