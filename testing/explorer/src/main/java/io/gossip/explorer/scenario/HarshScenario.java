@@ -4,6 +4,7 @@ package io.gossip.explorer.scenario;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Generates a scenario without regard for readiness, in which faults overlap, and crowd around starts, stops and healings. */
 final class HarshScenario extends RandomScenario {
@@ -85,6 +86,8 @@ final class HarshScenario extends RandomScenario {
                             .restoreDisk(restored)
                             .start(restored)
                             .awaitReady(restored);
+                } else if (running.contains(restored) && running.size() > 1 && oneIn(4)) {
+                    restoreSoleVoter();
                 } else if (oneIn(5)) {
                     fillDisks();
                 } else {
@@ -174,6 +177,18 @@ final class HarshScenario extends RandomScenario {
         all.forEach(member -> start(pick(starts), member));
         all.forEach(member -> scenario = scenario.awaitReady(member));
         sleep(moment());
+    }
+
+    /** Copies the directory of the last member to stop, whose log names no other voter, and later starts that copy beside the group. */
+    private void restoreSoleVoter() {
+        List<Integer> all = Stream.concat(running.stream().filter(member -> member != restored), Stream.of(restored))
+                .toList();
+        all.forEach(member -> scenario = scenario.stop(member).awaitEnd(member));
+        scenario = scenario.copyDisk(restored);
+        all.forEach(member -> scenario = scenario.start(member));
+        all.forEach(member -> scenario = scenario.awaitReady(member));
+        sleep(random.nextLong(3_000, 8_000));
+        scenario = scenario.kill(restored).restoreDisk(restored).start(restored).awaitReady(restored);
     }
 
     /** Stops members one after the other or all at once, and sometimes lets a few of them crash instead. */
