@@ -289,6 +289,7 @@ final class DigestMembershipUpdater {
         if (!ordinary) {
             TrackedMember member = members.index.at(slot);
             member.markHeard();
+            mayBeStale |= !isDirect && isAboutToBeFirstLive(member);
             members.revivalProbes.heartbeatRose(member, mayBeStale, context.nowNanos());
             expireLeave(member, context.nowNanos());
             if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
@@ -309,6 +310,18 @@ final class DigestMembershipUpdater {
     private boolean mayHaveEnded(TrackedMember member, long nowNanos) {
         boolean hasTimedOut = member.wasEverLive() && members.detector.samples(member.slot()) == 0;
         return !member.isLive() && (hasTimedOut || member.isInDoubt() || isOld(member.deadSinceNanos(), nowNanos));
+    }
+
+    /**
+     * Returns whether the recorded arrivals would make an older member live for the first time. It may have ended before this node heard
+     * of it, and each peer may relay another last heartbeat. Young members are not probed, because thousands may start together.
+     * A joining node probes nobody, because each response to its probes could hold the whole state.
+     */
+    private boolean isAboutToBeFirstLive(TrackedMember member) {
+        return !member.wasEverLive()
+                && counters.rounds > GossipRoundRunner.QUICK_ROUNDS
+                && members.detector.samples(member.slot()) > 0
+                && JoinAnnouncementTargetSelector.isOlder(members, member);
     }
 
     /** Members that start together do not all contact each other, so they depend on relayed heartbeats. Their fast rounds last one interval. */

@@ -49,7 +49,7 @@ final class GossipRoundRunner {
     private static final int MAX_ACK_BEATS_PER_ROUND = 128;
 
     /** The first rounds run ten times as fast, because they mostly serve to discover the members. */
-    private static final int QUICK_ROUNDS = 10;
+    static final int QUICK_ROUNDS = 10;
 
     private static final int TIMES_AS_FAST = 10;
 

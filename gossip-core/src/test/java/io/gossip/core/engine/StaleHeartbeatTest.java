@@ -8,8 +8,6 @@ import io.gossip.core.identity.NodeIdentity;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Peers can disagree on the last heartbeat of a crashed member, which looks like an increase to a node that never met it. */
 class StaleHeartbeatTest {
@@ -19,17 +17,53 @@ class StaleHeartbeatTest {
     private final VirtualCluster.ScriptedPeer place = cluster.scriptedPeer(9);
     private final NodeIdentity other = place.identity("other", 5);
 
-    @ParameterizedTest
-    @CsvSource({"500, 0", "500, 5", "5, 2"})
-    void takesTwoRelayedIncreases(long heartbeat, int knownSeconds) {
-        seed.syn(node, entry(other, heartbeat));
-        cluster.run(Duration.ofSeconds(knownSeconds));
+    @Test
+    void aJoiningNodeTakesTwoRelayedIncreases() {
+        seed.syn(node, entry(other, 500));
+        seed.syn(node, entry(other, 503));
+        assertThat(node.live()).doesNotContain("other");
 
-        seed.syn(node, entry(other, heartbeat + 3));
+        seed.syn(node, entry(other, 506));
+        assertThat(node.live()).contains("other");
+    }
+
+    @Test
+    void aYoungMemberTakesTwoRelayedIncreases() {
+        seed.syn(node, entry(other, 5));
+        cluster.run(Duration.ofSeconds(2));
+
+        seed.syn(node, entry(other, 8));
         cluster.run(VirtualCluster.INTERVAL);
         assertThat(node.live()).doesNotContain("other");
 
-        seed.syn(node, entry(other, heartbeat + 6));
+        seed.syn(node, entry(other, 11));
+        assertThat(node.live()).contains("other");
+    }
+
+    @Test
+    void anOlderMemberIsAskedAtTheSecondRelayedIncrease() {
+        cluster.run(Duration.ofSeconds(3));
+        seed.syn(node, entry(other, 500));
+        seed.syn(node, entry(other, 503));
+        place.inbox.clear();
+
+        seed.syn(node, entry(other, 506));
+        assertThat(place.inbox).isNotEmpty();
+        seed.syn(node, entry(other, 509));
+        cluster.run(VirtualCluster.INTERVAL);
+        assertThat(node.live()).doesNotContain("other");
+
+        place.syn(node, entry(other, 512));
+        assertThat(node.live()).contains("other");
+    }
+
+    @Test
+    void anOlderMemberThatOnlyOthersReachIsLiveWhenItsHeartbeatKeepsRising() {
+        for (int round = 0; round <= 5; round++) {
+            cluster.run(VirtualCluster.INTERVAL);
+            seed.syn(node, entry(other, 500 + 3 * round));
+        }
+
         assertThat(node.live()).contains("other");
     }
 

@@ -17,6 +17,7 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -116,6 +117,33 @@ class StaleLivenessTest {
                 running.forEach(member -> assertThat(live(simulation, member)).doesNotContain(lost));
             }
             running.forEach(member -> assertThat(live(simulation, member)).hasSize(7));
+        });
+    }
+
+    @Test
+    void aNewMemberDoesNotTakeTheLastHeartbeatsOfAnEndedOneForSignsOfLife() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = start(simulation, 5, true);
+            NodeIdentity lost = node(members.get(4)).self();
+            GossipNodeOptions options = new GossipNodeOptions();
+            // Each survivor ends up with another last heartbeat.
+            List<Fault> partitions = new ArrayList<>();
+            for (Member survivor : members.subList(0, 4)) {
+                options.addSeedNode(survivor.host().gossipAddress());
+                partitions.add(simulation.network().partition(List.of(survivor.host())));
+                simulation.sleep(ofSeconds(5));
+            }
+            members.get(4).host().powerOff();
+            simulation.sleep(ofSeconds(30));
+
+            Member joiner = simulation.addHost("joiner").startNode(options);
+            for (Fault partition : partitions) {
+                partition.end();
+                simulation.sleep(ofSeconds(2));
+                assertThat(live(simulation, joiner)).doesNotContain(lost);
+            }
+            simulation.sleep(ofSeconds(3));
+            assertThat(live(simulation, joiner)).hasSize(5).doesNotContain(lost);
         });
     }
 

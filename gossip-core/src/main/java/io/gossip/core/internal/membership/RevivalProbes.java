@@ -7,7 +7,8 @@ import java.util.List;
 
 /**
  * Asks a member that has timed out or long been dead whether it runs, before relayed heartbeats revive it. If it ended behind a partition, its last
- * heartbeats arrive only after the healing, and peers may disagree on them, which looks like a return.
+ * heartbeats arrive only after the healing, and peers may disagree on them, which looks like a return. To a node that never met the member, it
+ * looks like a join.
  *
  * <p>The member stays dead until it sends a heartbeat itself. Relayed ones suffice once they have kept rising for some rounds, because
  * the two members may be unable to reach each other.
