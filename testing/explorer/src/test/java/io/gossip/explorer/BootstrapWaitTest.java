@@ -54,6 +54,21 @@ class BootstrapWaitTest {
     }
 
     @Test
+    void aPauseDoesNotProlongTheWait() {
+        Fleet.run(1, fleet -> {
+            Future<Long> operation = startFirst(fleet, "0.6");
+            fleet.simulation.sleep(ofSeconds(1));
+
+            fleet.data.get(0).pause().endAfter(ofSeconds(100));
+
+            assertThat(fleet.simulation.runUntil(operation::isComplete, ofSeconds(123)))
+                    .isFalse();
+            assertThat(fleet.simulation.runUntil(operation::failed, ofSeconds(2)))
+                    .isTrue();
+        });
+    }
+
+    @Test
     void aStopEndsTheWait() {
         Fleet.run(1, fleet -> {
             Future<Long> operation = startFirst(fleet, "0.6");
