@@ -46,6 +46,36 @@ class OlderCopyTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5}) // longer than a start waits for a silent member
+    void aSoleVoterThatReturnsAtOnceIsParkedByAVoterThatHasKeptRunning(int pauseSeconds) {
+        DurableCluster.run(cluster -> {
+            cluster.form(2);
+            cluster.stop(1, 0);
+            cluster.host(0).disk().copyTo(cluster.host(ARCHIVE));
+            cluster.start(0, 1);
+            cluster.awaitVoters(0, 2);
+            cluster.options.setConsistentDataDir(null).setLiteMember(true);
+            cluster.start(2); // it relays the keys of the paused voter
+            cluster.options.setConsistentDataDir(DurableCluster.DIRECTORY).setLiteMember(false);
+            write(cluster, 0, LATEST - 5);
+            cluster.sleep(1);
+            cluster.powerOff(0);
+            putCopyBack(cluster);
+            cluster.simulation.nameServer().put("members.test", () -> List.of(cluster.host(2)));
+            var pause = cluster.member(1).pause();
+            cluster.launch(0, 0);
+            var read = cluster.submit(2, data -> data.counter("counter").addAndGet(0));
+            cluster.sleep(pauseSeconds);
+            pause.end();
+            cluster.sleep(3);
+
+            assertThat(read.succeeded()).isFalse();
+            assertThat(cluster.simulation.timeline().toString()).containsOnlyOnce("Resumed this member's replica");
+            assertThat(cluster.status(0).trouble()).contains("older copy");
+        });
+    }
+
     @Test
     void aCopyStaysParkedWithoutThatMemberUntilAnOperatorChoosesIt() {
         DurableCluster.run(cluster -> {

@@ -40,6 +40,11 @@ public interface StorageGossip {
         return LogPosition.START;
     }
 
+    /** Like {@link #committed}, but includes the listed members that are not live. */
+    default LogPosition committedByListed(String group) {
+        return LogPosition.START;
+    }
+
     /** Announces what this member has found; null ends the announcement. */
     default void announceFound(@Nullable Found found) {}
 

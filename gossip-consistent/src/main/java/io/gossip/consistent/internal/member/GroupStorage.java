@@ -110,13 +110,18 @@ public final class GroupStorage {
     /** Lets a replica that runs on an older copy of its log find that out. A leader counts its own entries before they are flushed. */
     void announceCommitted(String group, LogPosition position) {
         Journal open = writable();
-        LogPosition known = group.equals(committedGroup) ? committed : LogPosition.START;
+        LogPosition known = announced(group);
         if (open != null && !known.covers(position)) {
             LogPosition highest = known.max(position);
             committedGroup = group;
             committed = highest;
             open.afterAll(() -> environment.storage().announceCommitted(group, highest));
         }
+    }
+
+    /** {@return the highest position that this member has {@linkplain #announceCommitted announced} for a group} */
+    LogPosition announced(String group) {
+        return group.equals(committedGroup) ? committed : LogPosition.START;
     }
 
     /** Announces that the log in use is none to restart the group from. */

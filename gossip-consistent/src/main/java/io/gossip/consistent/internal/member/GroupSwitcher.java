@@ -12,6 +12,7 @@ import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.group.RaftMessageRoute;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
+import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.VoterId;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
@@ -227,15 +228,27 @@ final class GroupSwitcher {
     void countOutage(LocalRaftGroupView view, long elapsedMillis) {
         RaftReplicaServer voter = replica();
         unavailableMillis = view.trouble() == null ? 0 : unavailableMillis + elapsedMillis;
-        if (unavailableMillis < FIND_RETIRED_MILLIS
-                || groups.peers().leader(group()) != null
-                || (voter != null && voter.leader() != null)) {
-            return;
-        }
-        if (!view.votes()) {
+        boolean isLeaderless = unavailableMillis >= FIND_RETIRED_MILLIS
+                && groups.peers().leader(group()) == null
+                && (voter == null || voter.leader() == null);
+        if (isLeaderless && !view.votes()) {
             storage.findRetired(voter != null);
-        } else if (voter != null && !isParked() && voter.electors().size() > 1) {
-            storage.announceCommitted(voter.group(), voter.committed());
+        } else if (voter != null && storage.isDurable()) {
+            announceCommitted(voter, isLeaderless);
+        }
+    }
+
+    /**
+     * An older copy of a sole voter leads as soon as it resumes, so the proof against it must be out before it starts. Such a copy
+     * lacks a change of voters, and announcing those costs an idle group nothing. A sole voter announces nothing, because it may be
+     * such a copy itself, and its commits would keep the other voters from leading.
+     */
+    private void announceCommitted(RaftReplicaServer voter, boolean isLeaderless) {
+        LogPosition position = voter.committed();
+        boolean hasNewVoters =
+                position.membersIndex() > storage.announced(voter.group()).membersIndex();
+        if ((isLeaderless || hasNewVoters) && !isParked() && voter.electors().size() > 1) {
+            storage.announceCommitted(voter.group(), position);
         }
     }
 

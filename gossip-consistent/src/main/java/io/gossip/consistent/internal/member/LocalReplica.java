@@ -109,11 +109,15 @@ final class LocalReplica {
                 // follow
                 environment.storage().announce(null);
             }
-        } else if (server.isOutdated() && server.votes() && server.electors().size() == 1) {
+        } else if (server.isOutdated() && isSoleVoter(server)) {
             becomeOlderCopy(server);
         } else if (!(state instanceof Running)) {
             passGate(server, workingRival, elapsedMillis);
         }
+    }
+
+    private static boolean isSoleVoter(RaftReplicaServer server) {
+        return server.votes() && server.electors().size() == 1;
     }
 
     private void becomeOlderCopy(RaftReplicaServer server) {
@@ -139,7 +143,8 @@ final class LocalReplica {
                 seedSearch.isDone(),
                 groups.peers().live().values().stream().allMatch(String::isEmpty),
                 groups.seesOtherVoters(),
-                groups.hasLedRival());
+                groups.hasLedRival(),
+                isSoleVoter(server) && server.lacks(environment.storage().committedByListed(server.group())));
         ReplicaState next = switch (ResumeGate.next(current, facts, waitedMillis)) {
             case ASKING -> new Resuming(server, true, waitedMillis);
             case RESUMED -> new Resuming(server, false, waitedMillis);

@@ -13,7 +13,7 @@ final class ResumeGate {
     /** Running members find a member without other seed nodes within a gossip round. */
     private static final long ALONE_MILLIS = 1_200;
 
-    /** A rival has this long to elect a leader. One stale voter must not keep a whole group down. */
+    /** A rival has this long to elect a leader, and a member with later commits to become live. One stale voter must not keep a whole group down. */
     private static final long DOUBT_MILLIS = 3_000;
 
     enum State {
@@ -34,6 +34,8 @@ final class ResumeGate {
      * @param isAlone whether no other live member announces a group
      * @param seesOtherVoters whether a member that may be running announces that it votes in another group
      * @param seesOtherLeader whether a live member announces that it leads a rival, which is not believed at once
+     * @param mayBeOlderCopy whether the replica is a sole voter that lacks a commit which a member announces, live or not. A starting
+     *     member hears of others before they are live
      */
     record Facts(
             boolean seesWorkingRival,
@@ -41,14 +43,16 @@ final class ResumeGate {
             boolean hasAskedSeeds,
             boolean isAlone,
             boolean seesOtherVoters,
-            boolean seesOtherLeader) {}
+            boolean seesOtherLeader,
+            boolean mayBeOlderCopy) {}
 
     private ResumeGate() {}
 
     /** {@return the next state} {@code waitedMillis} is the time since the replica was read. */
     static State next(State state, Facts facts, long waitedMillis) {
         boolean mayHaveRival = facts.seesWorkingRival || facts.seesOtherLeader;
-        if (state == State.OPEN || (facts.isLed && (state == State.RESUMED || !mayHaveRival))) {
+        boolean isInDoubt = mayHaveRival || (state == State.ASKING && facts.mayBeOlderCopy);
+        if (state == State.OPEN || (facts.isLed && (state == State.RESUMED || !isInDoubt))) {
             return State.OPEN;
         } else if (facts.seesWorkingRival) {
             return State.PARKED;
@@ -58,6 +62,6 @@ final class ResumeGate {
     }
 
     private static long waitMillis(Facts facts) {
-        return facts.seesOtherVoters ? DOUBT_MILLIS : facts.isAlone ? ALONE_MILLIS : 0;
+        return facts.seesOtherVoters || facts.mayBeOlderCopy ? DOUBT_MILLIS : facts.isAlone ? ALONE_MILLIS : 0;
     }
 }

@@ -139,6 +139,15 @@ final class StorageKeys implements StorageGossip {
     }
 
     @Override
+    public LogPosition committedByListed(String group) {
+        return members.members().stream()
+                .flatMap(member -> member.announced(COMMITTED).stream())
+                .filter(known -> known.getKey().equals(group))
+                .map(Map.Entry::getValue)
+                .reduce(LogPosition.START, LogPosition::max);
+    }
+
+    @Override
     public void announceFound(@Nullable Found found) {
         writer.accept(
                 FOUND.name(),

@@ -20,6 +20,11 @@ class ResumeGateTest {
             ASKING,  asked otherVoters,             3000, RESUMED
             ASKING,  asked otherVoters otherLeader, 60000, ASKING
             ASKING,  asked rival,                  60000, PARKED
+            # A member that has announced later commits gets time to become live.
+            ASKING,  asked olderCopy,               2999, ASKING
+            ASKING,  asked olderCopy led,           2999, ASKING
+            ASKING,  asked olderCopy,               3000, RESUMED
+            RESUMED, asked olderCopy led,           3000, OPEN
             # The stored group works.
             ASKING,  led,                              0, OPEN
             ASKING,  led otherLeader,                  0, ASKING
@@ -41,7 +46,8 @@ class ResumeGateTest {
                 facts.contains("asked"),
                 facts.contains("alone"),
                 facts.contains("otherVoters"),
-                facts.contains("otherLeader"));
+                facts.contains("otherLeader"),
+                facts.contains("olderCopy"));
 
         assertThat(ResumeGate.next(state, seen, waitedMillis)).isEqualTo(expected);
     }
