@@ -103,8 +103,11 @@ class OlderCopyTest {
             cluster.start(1, 0);
             cluster.await(() -> cluster.problems(0).contains(Kind.LOG_PARKED));
 
+            var read = cluster.submit(0, data -> data.counter("counter").addAndGet(0));
             cluster.start(2);
-            assertThat(cluster.counter(2)).isEqualTo(LATEST);
+            assertThat(cluster.simulation.await(read))
+                    .as("an operation that has waited for the election")
+                    .isEqualTo(LATEST);
             cluster.await(
                     () -> cluster.problems(0).isEmpty() && cluster.status(0).isVoter());
             cluster.awaitVoters(0, 3);

@@ -282,7 +282,15 @@ final class GroupSwitcher {
         }
     }
 
-    /** {@return why a rival stops this member's operations, or null if none does} */
+    /**
+     * {@return whether operations fail at once} Beside an older copy, the other voters may be electing a leader, so its member waits
+     * like any client.
+     */
+    boolean refusesOperations() {
+        return otherGroup != null || (isParked() && !local.state().isOlderCopy());
+    }
+
+    /** {@return why a rival or a parked replica keeps this member from its group, or null if neither does} */
     @Nullable
     String rivalReason() {
         String group = group();
