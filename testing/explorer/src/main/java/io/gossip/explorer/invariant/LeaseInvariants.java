@@ -2,10 +2,12 @@
 package io.gossip.explorer.invariant;
 
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.check.Findings;
 import io.gossip.explorer.history.History;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * A holder's lease ends before the leader's. Both count from the arrival of a request whose reply has confirmed the session: the group
@@ -27,12 +29,15 @@ public final class LeaseInvariants {
     public record Renewal(String holder, long leaseMillis, double millis, double holderMillis) {}
 
     private final Findings findings;
+    private final Predicate<String> hasDiverged;
     private final Map<String, Double> trustedUntil = new HashMap<>();
     private final Map<Session, Double> keptUntil = new HashMap<>();
     private final Map<Session, Double> expired = new HashMap<>();
 
-    public LeaseInvariants(Findings findings) {
+    /** @param hasDiverged tells whether a group {@linkplain GroupInvariants#hasDiverged has diverged}, and so may have lost a committed expiry */
+    public LeaseInvariants(Findings findings, Predicate<String> hasDiverged) {
         this.findings = findings;
+        this.hasDiverged = hasDiverged;
     }
 
     /** Notes a reply that tells the holder that its session is alive. */
@@ -53,9 +58,10 @@ public final class LeaseInvariants {
         Double end = expired.get(session);
         Double promised = keptUntil.get(session);
         if (end != null && promised != null) {
-            findings.check(
+            findings.judge(
                     Checker.LEADER_LEASE,
                     end >= promised,
+                    hasDiverged.test(session.group()) ? Reason.OLDER_COPY : null,
                     () -> session + " expired at " + History.format(end) + ", but was confirmed until "
                             + History.format(promised));
         }

@@ -45,7 +45,7 @@ final class Monitor {
         this.history = history;
         this.findings = findings;
         this.hasConsistentData = scenario.hasConsistentData();
-        this.leases = new LeaseInvariants(findings);
+        this.leases = new LeaseInvariants(findings, name -> group(name).hasDiverged());
         this.bootstrap = new BootstrapInvariants(findings);
         this.maps = new MapWatch(history, findings, scenario.has(Trait.SMALL_LIMITS));
     }

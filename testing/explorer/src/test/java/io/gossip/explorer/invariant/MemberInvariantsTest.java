@@ -33,7 +33,7 @@ class MemberInvariantsTest {
     private final History history = new History();
     private final Life one = new Life(1, "one", "address 1", 0);
     private final Life two = new Life(2, "two", "address 2", 0);
-    private final LeaseInvariants leases = new LeaseInvariants(findings);
+    private final LeaseInvariants leases = new LeaseInvariants(findings, "diverged"::equals);
     private final LifeCycleInvariants lifeCycle = new LifeCycleInvariants(one, findings);
     private final MapInvariants maps = new MapInvariants("session", findings);
     private final ChannelInvariants channel = new ChannelInvariants(one, history, findings);
@@ -85,6 +85,18 @@ class MemberInvariantsTest {
         assertHolds(Checker.LEADER_LEASE);
 
         leases.confirmed(SESSION, new Renewal("one", 10_000, 60_050, 11_050));
+        assertViolated(Checker.LEADER_LEASE);
+    }
+
+    @Test
+    void onlyAGroupThatHasDivergedMayLoseAnExpiry() {
+        Session revived = new Session("diverged", 7);
+        leases.expired(revived, 60_000);
+        leases.expired(SESSION, 60_000);
+        leases.confirmed(revived, new Renewal("one", 10_000, 63_000, 14_000));
+        assertThat(verdict(Checker.LEADER_LEASE).violations()).isEmpty();
+
+        leases.confirmed(SESSION, new Renewal("two", 10_000, 63_000, 14_000));
         assertViolated(Checker.LEADER_LEASE);
     }
 
