@@ -70,6 +70,7 @@ final class ForeignClusterGuard {
     private static final class Contact {
         boolean isProbed;
         boolean wasPaused;
+        boolean skipsPauseOnce;
 
         @Nullable
         String rememberedNodeId;
@@ -126,6 +127,17 @@ final class ForeignClusterGuard {
         contact(target, nowNanos).rememberedNodeId = nodeId;
     }
 
+    /**
+     * Lets the next probe of an address pass a pause, because a peer has relayed a new heartbeat of a member there. The address may
+     * have seemed foreign only because one of the two nodes had not joined yet.
+     */
+    void heardOfMemberAt(GossipAddress target) {
+        Contact contact = contacts.get(target);
+        if (contact != null) {
+            contact.skipsPauseOnce = true;
+        }
+    }
+
     /** Returns whether a SYN to an address may name members. Otherwise it must be a probe. */
     boolean mayIntroduce(GossipAddress target, long nowNanos) {
         return members.trust.isLiveMember(target) || isCurrentSeed(target, nowNanos);
@@ -135,7 +147,9 @@ final class ForeignClusterGuard {
     boolean tryProbe(GossipAddress target, long nowNanos) {
         Contact contact = contact(target, nowNanos);
         contact.isProbed = true;
-        boolean isDue = members.trust.isSeed(target) || !isBefore(nowNanos, contact.pausedNanos);
+        boolean isDue =
+                members.trust.isSeed(target) || contact.skipsPauseOnce || !isBefore(nowNanos, contact.pausedNanos);
+        contact.skipsPauseOnce = false;
         if (isDue && contact.wasPaused) {
             // The response may be lost or overtaken, and the probes go on for a day.
             contact.synInReturnNanos = nowNanos + ROUND_TRIP_NANOS;

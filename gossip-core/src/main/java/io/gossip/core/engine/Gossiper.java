@@ -416,6 +416,7 @@ public final class Gossiper {
 
     private List<Effect> stepEnds(long nowNanos) {
         for (GossipAddress doubted : members.revivalProbes.takeDue()) {
+            guard.heardOfMemberAt(doubted);
             rounds.request(doubted, nowNanos);
         }
         verification.stepEnds(nowNanos);

@@ -5,7 +5,11 @@ import static io.gossip.core.engine.VirtualCluster.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.message.Message;
+import io.gossip.core.reconcile.Delta;
+import io.gossip.core.reconcile.Digest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +58,26 @@ class StaleHeartbeatTest {
         assertThat(node.live()).doesNotContain("other");
 
         place.syn(node, entry(other, 512));
+        assertThat(node.live()).contains("other");
+    }
+
+    @Test
+    void anAddressThatSeemedForeignIsAskedOnceForEachRelayedIncrease() {
+        seed.syn(node, entry(other, 500));
+        cluster.run(Duration.ofSeconds(3));
+        Digest unrelated = Digest.of(List.of(entry(place.identity("stranger", 1), 7)));
+        place.send(node, new Message.SynAck(unrelated, new Delta(List.of())));
+        place.inbox.clear();
+        seed.syn(node, entry(other, 503));
+        cluster.run(Duration.ofSeconds(2));
+        assertThat(place.inbox).isEmpty();
+
+        seed.syn(node, entry(other, 506));
+        assertThat(place.inbox).hasSize(1);
+        cluster.run(Duration.ofSeconds(2));
+        assertThat(place.inbox).hasSize(1);
+
+        place.send(node, new Message.SynAck(Digest.of(List.of(entry(other, 509))), new Delta(List.of())));
         assertThat(node.live()).contains("other");
     }
 
