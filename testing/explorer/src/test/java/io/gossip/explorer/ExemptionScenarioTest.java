@@ -2,12 +2,14 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
+import static io.gossip.explorer.Expect.violates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Hold;
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.Scenario;
@@ -33,6 +35,34 @@ class ExemptionScenarioTest {
 
         assertThat(outcome.exemptions()).contains(Reason.NO_MAJORITY).doesNotContain(Reason.OPERATOR);
         assertThat(outcome.history().groups).hasSize(1);
+    }
+
+    /** A known limit of suspended machines. The rule excuses a stop that begins during the overlap, but not one that is under way. */
+    @Test
+    void aSingletonThatIsStillStoppingASecondAfterItsSuspendOverlapsWithTheNext() {
+        List<Hold> late = singletons(passes(suspendedSingleton(3_000), Checker.EXCLUSION));
+        long delayMillis = (long) (late.get(0).stopping - late.get(1).from);
+
+        List<Hold> early = singletons(violates(suspendedSingleton(3_000 - delayMillis - 50), Checker.EXCLUSION));
+
+        assertThat(early.get(1).from).isBetween(early.get(0).stopping, early.get(0).released);
+        assertThat(early.get(1).token).isGreaterThan(early.get(0).token);
+    }
+
+    private static Scenario suspendedSingleton(long millis) {
+        return Scenario.of(1, 3, Seeds.ALL)
+                .with(Trait.SHORT_LEASE)
+                .with(Trait.FULL_WORKLOAD)
+                .startAll()
+                .sleep(5_000)
+                .suspend(Scenario.SINGLETON, millis)
+                .isolate(Scenario.SINGLETON, 8_000);
+    }
+
+    private static List<Hold> singletons(Outcome outcome) {
+        return outcome.history().holds.stream()
+                .filter(hold -> hold.name.equals("singleton"))
+                .toList();
     }
 
     @Test
