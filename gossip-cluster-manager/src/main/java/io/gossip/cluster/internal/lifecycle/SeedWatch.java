@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
-import io.gossip.common.internal.seeds.PendingKeys;
+import io.gossip.common.internal.keys.PendingKeys;
 import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.common.internal.seeds;
+package io.gossip.common.internal.keys;
 
-import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.table.Capabilities;
