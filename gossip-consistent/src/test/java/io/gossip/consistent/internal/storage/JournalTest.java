@@ -91,6 +91,21 @@ class JournalTest {
     }
 
     @Test
+    void aWrittenCheckpointGetsTheEntriesThatAreAppendedWhileItWaitsForAFlush() throws IOException {
+        store.compacted(0, snapshot(1, 1, set(1)), List.of(), 0);
+        rig.loop.remove().run(); // begins a flush
+        rig.checkpointer.remove().run();
+        rig.loop.remove().run(); // learns that the checkpoint is written
+        store.appended(entry(1, 2, set(2)), 0);
+        rig.settle();
+
+        assertThat(journal.stats().checkpoints()).isOne();
+        assertThat(new JournalRig(disk).replica().restored().getLogEntries())
+                .extracting(LogEntry::getIndex)
+                .containsExactly(2L);
+    }
+
+    @Test
     void aDiskThatHangsShowsInTheFiguresAndFailsBeforeTheHeapIsFull() {
         store.appended(entry(1, 2, set(2)), FlushQueue.THROTTLE_BYTES);
         rig.loop.remove().run();

@@ -105,6 +105,18 @@ class MemberTableTest {
     }
 
     @Test
+    void aLongPauseEndsWhenTheMemberIsDeclaredDead() {
+        apply(new ClusterEvent.MemberAlive(OTHER));
+        table.setPause(OTHER, Pause.LONG, 0);
+        assertThat(other.isLiveOrPaused()).isTrue();
+
+        apply(new ClusterEvent.MemberDead(OTHER));
+
+        assertThat(other.isLiveOrPaused()).isFalse();
+        assertThat(other.pause()).isEqualTo(Pause.NONE);
+    }
+
+    @Test
     void remembersOnlyTheMembersThatWereRemovedLast() {
         for (int i = 10; i <= 10 + MemberTable.MAX_REMOVED; i++) {
             apply(new ClusterEvent.MemberJoined(identity(i)));
