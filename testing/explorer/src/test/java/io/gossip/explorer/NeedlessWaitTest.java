@@ -90,6 +90,25 @@ class NeedlessWaitTest {
     }
 
     @Test
+    void aNewMemberDoesNotMakeOneThatResumesWaitForALostMachine() {
+        Simulation.run(1, simulation -> {
+            GossipNodeOptions options = new GossipNodeOptions();
+            List<Member> members = cluster(simulation, 3, options);
+            members.get(2).host().powerOff();
+            awaitMembers(simulation, members.get(1), 2);
+            Fault stall = members.get(1).stallNode();
+            simulation.sleep(ofSeconds(10));
+
+            stall.end();
+            simulation.sleep(ofMillis(200));
+            simulation.addHost("new").start(options);
+
+            assertThat(within(simulation, ofMillis(1_700), read(members.get(1))))
+                    .isEqualTo("alice");
+        });
+    }
+
+    @Test
     void aPausedMemberDelaysRegistrationsOnceAndIsReportedUntilItHasThem() {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 3, new GossipNodeOptions().setPhiThreshold(1_000));
