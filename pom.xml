@@ -132,6 +132,7 @@
     -->
     <gossip.skippedTags>slow</gossip.skippedTags>
     <gossip.it.tags>smoke</gossip.it.tags>
+    <gossip.unit.tags /> <!-- If set, only the unit tests with this tag run. -->
 
     <!-- Javadoc is built by the profiles "release" and "javadoc". -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -516,6 +517,7 @@
             <argLine>@{argLine} ${gossip.unit.jvmOptions}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <groups>${gossip.unit.tags}</groups>
             <excludedGroups>${gossip.skippedTags}</excludedGroups>
             <excludes>
               <exclude>**/*Benchmark*</exclude>
