@@ -65,6 +65,23 @@ class ExemptionScenarioTest {
                 .toList();
     }
 
+    /** A known limit of the default generation. The predecessor looks like the successor until one of the two changes its state. */
+    @Test
+    void aRestartAfterTheClockWasSetBackIsBrieflyTakenForEnded() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
+                .startAll()
+                .sleep(6_000)
+                .jumpClock(2, -600_000, 60_000)
+                .powerOff(2)
+                .delay(2, 100, 2_000)
+                .start(2);
+
+        Outcome outcome = violates(scenario, Checker.CERTAIN_ENDS);
+
+        assertThat(outcome.violated()).containsOnly(Checker.CERTAIN_ENDS);
+        assertThat(outcome.history().groups).hasSize(1);
+    }
+
     @Test
     void votersAtNewAddressesResumeWhenTheSeedNameIsUpdated() {
         assertResumesByItself(durable(Seeds.NAME)

@@ -49,7 +49,7 @@ public enum Checker {
     LIMITS,
     /** Requests for a lock are granted in order, and a free lock is granted. */
     FAIRNESS,
-    /** A stalled node fails readiness and then liveness, a closed one fails readiness, and a member that is cut off lists a problem. */
+    /** A stalled node fails readiness and then liveness, a closed one fails readiness, a new one is held for a missing voter, and a member that is cut off lists a problem. */
     HEALTH_DOWN,
     /** Only a stalled node fails liveness. A member that has been ready is not held, and an ordinary rollout goes on after its fault. */
     HEALTH_UP,
@@ -72,6 +72,8 @@ public enum Checker {
     LEADER_COMPLETENESS,
     /** A leader commits only up to an entry of its own term that a majority of the voters has acknowledged. */
     COMMIT_QUORUM,
+    /** A leader removes a voter only if it has just heard from a majority of those that remain. */
+    VOTER_REMOVAL,
     /** All replicas apply the same entry at an index, and none drops it. */
     STATE_MACHINE_SAFETY,
     /** Replicas that have applied the same entries have the same state, also after a snapshot or a restart. */
@@ -84,7 +86,7 @@ public enum Checker {
     FLUSH_FIRST,
     /** A successful reply covers all that the group had committed when the request arrived, and the request's own entry. */
     FRESH_REPLIES,
-    /** A member trusts its session for at most nine tenths of a lease from the arrival of a request that was confirmed. */
+    /** A member trusts its session for at most nine tenths of a lease from the arrival of a request that was confirmed, and hands out a lock only in the first half of that time. */
     HOLDER_LEASE,
     /** The group keeps a session for a whole lease from the arrival of each request that it has confirmed. */
     LEADER_LEASE,
@@ -92,6 +94,10 @@ public enum Checker {
     LIFE_CYCLE,
     /** No member is certain that a process has ended which runs and has not left. */
     CERTAIN_ENDS,
+    /** The member table takes the same members for live as the engine. */
+    MEMBER_TABLE,
+    /** A copy of a member's gossip keys that has reached the owner's version has the same keys, apart from those that expire. */
+    EQUAL_KEYS,
     /** A member's copy of a session never goes back to an earlier version, and never vanishes without a removal. */
     MAP_VERSIONS,
     /** A member whose version vector covers a write to a session has that write or a later one. */
@@ -136,6 +142,7 @@ public enum Checker {
                     LOG_MATCHING,
                     LEADER_COMPLETENESS,
                     COMMIT_QUORUM,
+                    VOTER_REMOVAL,
                     STATE_MACHINE_SAFETY,
                     EQUAL_STATES,
                     MONOTONICITY,
@@ -146,6 +153,8 @@ public enum Checker {
                     LEADER_LEASE,
                     LIFE_CYCLE,
                     CERTAIN_ENDS,
+                    MEMBER_TABLE,
+                    EQUAL_KEYS,
                     MAP_VERSIONS,
                     VERSION_VECTORS,
                     CHANNELS -> new Verdict();

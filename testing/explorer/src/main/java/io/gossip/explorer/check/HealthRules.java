@@ -26,6 +26,7 @@ final class HealthRules {
             if (probe.isClosed()) {
                 verdict.check(!probe.isReady(), () -> probe + ", although its node was closed");
             } else if (probe.time() < probe.life().leaving) {
+                checkHold(probe, verdict);
                 for (Disturbance fault : history.disturbances) {
                     if (fault.hits(probe.life()) && fault.overlaps(probe.time(), probe.time())) {
                         checkAlarm(probe, fault, history, exemptions.faults(), verdict);
@@ -34,6 +35,17 @@ final class HealthRules {
             }
         }
         return verdict;
+    }
+
+    private static void checkHold(Probe probe, Verdict verdict) {
+        Life life = probe.life();
+        if (probe.time() == life.passedReadiness
+                && life.wasReleasedBesideOthers
+                && probe.time() < life.started + JoinExemptions.HOLD_MILLIS) {
+            verdict.check(
+                    !probe.problems().contains("missing_voter"),
+                    () -> probe + ", although it had been held beside serving members for less than the limit");
+        }
     }
 
     private static void checkAlarm(Probe probe, Disturbance fault, History history, Faults faults, Verdict verdict) {

@@ -17,8 +17,8 @@ final class JoinExemptions {
     /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
     private static final long LOOKUP_MILLIS = 5_000;
 
-    /** The time for which {@code start-hold=seeds} waits for two silent addresses of one name. */
-    private static final long HOLD_MILLIS = 300_000;
+    /** The limit of a hold beside serving members, and with {@code start-hold=seeds} for two silent addresses of one name. */
+    static final long HOLD_MILLIS = 300_000;
 
     /** The time that members get to exchange their data when they have met. */
     private static final long MEETING_MILLIS = 5_000;

@@ -66,6 +66,9 @@ public final class Life {
     /** When it first passed readiness. */
     public double passedReadiness = History.NEVER;
 
+    /** Whether its hold ended while it saw another member serve, and none of them reported an overdue outage. */
+    public boolean wasReleasedBesideOthers;
+
     /** The id of its node, once it is ready. */
     public String nodeId = "";
 

@@ -142,6 +142,15 @@ public final class GroupInvariants {
                         + leader.term() + ", with the acknowledgements " + acknowledged + " of " + leader.voters());
     }
 
+    /** Raft allows any removal, but the new voters are in force at once. Without a working majority of them, it could never be undone. */
+    void shrank(Object id, ReplicaView leader) {
+        findings.check(
+                Checker.VOTER_REMOVAL,
+                isMajority(leader.voters(), voter -> voter.equals(id) || leader.hears(voter)),
+                () -> "In the group " + name + ", " + id + " reduced the voters to " + leader.voters()
+                        + ", of which no majority responds");
+    }
+
     private static boolean isMajority(Collection<?> voters, Predicate<Object> counts) {
         int count = 0;
         for (Object voter : voters) {

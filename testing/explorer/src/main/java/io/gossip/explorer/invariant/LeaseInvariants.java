@@ -43,9 +43,13 @@ public final class LeaseInvariants {
     /** Notes a reply that tells the holder that its session is alive. */
     public void confirmed(Session session, Renewal renewal) {
         long millis = renewal.leaseMillis();
-        trustedUntil.merge(renewal.holder(), renewal.holderMillis() + millis - Math.floorDiv(millis, 10), Math::max);
+        trustedUntil.merge(renewal.holder(), renewal.holderMillis() + trusted(millis), Math::max);
         keptUntil.merge(session, renewal.millis() + millis, Math::max);
         checkExpiry(session);
+    }
+
+    private static long trusted(long leaseMillis) {
+        return leaseMillis - leaseMillis / 10;
     }
 
     /** Notes that the group has committed the end of a session which its holder has not asked for. */
@@ -74,5 +78,14 @@ public final class LeaseInvariants {
                 Checker.HOLDER_LEASE,
                 excess < 1, // it may round
                 () -> holder + " trusts its lease for " + excess + " ms longer than the replies of the group allow");
+    }
+
+    /** Notes that a holder has handed a lock to its application, at a time on its monotonic clock. */
+    public void handedOut(String holder, long leaseMillis, double holderMillis) {
+        double left = trustedUntil.getOrDefault(holder, Double.NEGATIVE_INFINITY) - holderMillis;
+        findings.check(
+                Checker.HOLDER_LEASE,
+                2 * (left + 1) > trusted(leaseMillis),
+                () -> holder + " handed out a lock with " + left + " ms of its lease left");
     }
 }

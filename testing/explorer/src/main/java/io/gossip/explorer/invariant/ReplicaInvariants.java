@@ -138,6 +138,9 @@ public final class ReplicaInvariants {
             if (replica.commitIndex() > before.commit()) {
                 group.advanced(id, replica, before.voters());
             }
+            if (replica.voters().size() < before.voters().size()) {
+                group.shrank(id, replica);
+            }
         } else if (replica.leads()) {
             group.elected(id, replica);
         }

@@ -17,6 +17,9 @@ public interface ReplicaView extends Log {
     /** {@return the voters of its latest configuration} The result does not change. */
     Collection<?> voters();
 
+    /** {@return whether a response of another voter has arrived so recently that this replica may take it for working} */
+    boolean hears(Object voter);
+
     /** {@return the operation of an entry after the snapshot, in a form that {@code equals} can compare} */
     Object operationAt(long index);
 

@@ -34,7 +34,10 @@ final class Browsers {
             List.of(Purpose.ADD),
             List.of(Purpose.ADD, Purpose.ADD, Purpose.ADD),
             List.of(Purpose.ADD, Purpose.ADD, Purpose.APPEND),
-            List.of(Purpose.APPEND, Purpose.APPEND),
+            List.of(Purpose.APPEND, Purpose.APPEND));
+
+    /** The same for pages that end the session. */
+    private static final List<List<Purpose>> LAST_PAGES = List.of(
             List.of(Purpose.LOG_OUT, Purpose.ADD, Purpose.ADD),
             List.of(Purpose.LOG_OUT, Purpose.REGENERATE),
             List.of(Purpose.REGENERATE, Purpose.ADD));
@@ -44,6 +47,7 @@ final class Browsers {
         final boolean isConsistent;
         final boolean expires;
         String id = "";
+        boolean hasEnded;
         Future<?> page = Future.succeededFuture();
 
         Cookie(int number, boolean isConsistent, boolean expires) {
@@ -83,7 +87,11 @@ final class Browsers {
             purposes.add(Purpose.LOG_IN);
         } else {
             if (!cookie.expires || random.nextBoolean()) {
-                purposes.addAll(PAGES.get(random.nextInt(PAGES.size())));
+                // Another end would hide that the first had not lasted.
+                boolean ends = random.nextInt(cookie.hasEnded ? 20 : 2) == 0;
+                List<List<Purpose>> pages = ends ? LAST_PAGES : PAGES;
+                purposes.addAll(pages.get(random.nextInt(pages.size())));
+                cookie.hasEnded |= ends;
             }
             purposes.addAll(Collections.nCopies(REQUESTS_PER_PAGE - purposes.size(), Purpose.READ));
         }

@@ -15,6 +15,7 @@ import io.gossip.junit.internal.simulation.HostDisk;
 import io.microraft.RaftRole;
 import io.microraft.impl.state.RaftState;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,11 +23,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a replica and its file to the invariants. */
 final class LiveReplica implements ReplicaView {
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+
+    /** The second for which a response counts, and the time from a decision to its entry. */
+    private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
+    /** A longer time between two turns was a pause. */
+    private static final long MAX_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     final RaftReplicaServer server;
     final String group;
@@ -35,7 +43,12 @@ final class LiveReplica implements ReplicaView {
     private final RaftStateMachine machine;
     private final HostDisk disk;
     private final @Nullable Path logFile;
+    private final Object clock;
+    private final Field elapsed;
+    private final Map<Object, Long> heardNanos = new HashMap<>();
     private StoredLog stored = new StoredLog(null);
+    private long clockNanos;
+    private long runningNanos;
 
     /** @param directory the member's {@code consistent-data-dir}, if any */
     LiveReplica(RaftReplicaServer server, String process, HostDisk disk, @Nullable String directory) {
@@ -46,6 +59,25 @@ final class LiveReplica implements ReplicaView {
         this.group = (String) state.groupId();
         this.disk = disk;
         this.logFile = directory == null ? null : Path.of(directory, "raft.log");
+        this.clock = Fields.get(server, "raft", "clock");
+        this.elapsed = Fields.find(clock.getClass(), "elapsedNanos");
+    }
+
+    /** Follows the clock of Raft, which a slow disk slows down, and leaves out pauses. */
+    void afterTurn() {
+        long nanos = (long) Objects.requireNonNull(Fields.read(elapsed, clock));
+        runningNanos += Math.min(nanos - clockNanos, MAX_TURN_NANOS);
+        clockNanos = nanos;
+    }
+
+    void heard(Object voter) {
+        heardNanos.put(voter, runningNanos);
+    }
+
+    @Override
+    public boolean hears(Object voter) {
+        Long nanos = heardNanos.get(voter);
+        return nanos != null && runningNanos - nanos < RECENT_NANOS;
     }
 
     /** {@return an index at or below that of the entry which granted a fencing token} The offset between the two only grows. */

@@ -17,6 +17,7 @@ import java.util.List;
 /** Turns the traits of a scenario into the options of its members. */
 final class MemberSettings {
     private static final long MIB = 1 << 20;
+    private static final long SHORT_TOMBSTONE_MILLIS = 5_000;
     private static final List<ProtocolChoice> PROTOCOLS = List.of(ProtocolChoice.values());
 
     private MemberSettings() {}
@@ -42,6 +43,7 @@ final class MemberSettings {
                 case DISKS -> member == 0 ? options : options.setConsistentDataDir("/data");
                 case NEW_DEFAULTS -> options.setDefaults("0.6");
                 case MIXED_DEFAULTS -> start % 2 == 0 ? options : options.setDefaults("0.6");
+                case SHORT_TOMBSTONES -> options.setTombstoneGraceMillis(SHORT_TOMBSTONE_MILLIS);
                 case OLD -> options.setMaxMembers(Past.MAX_MEMBERS);
                 case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
             };

@@ -36,6 +36,8 @@ final class Monitor {
     private final LeaseInvariants leases;
     private final BootstrapInvariants bootstrap;
     private final MapWatch maps;
+    private final GossipWatch gossip;
+    private final HoldWatch holds = new HoldWatch();
     private final Map<String, GroupInvariants> groups = new HashMap<>();
     private final Map<String, RaftWatch> watches = new HashMap<>();
     private final Map<Life, LifeCycleInvariants> lifeCycles = new HashMap<>();
@@ -48,6 +50,7 @@ final class Monitor {
         this.leases = new LeaseInvariants(findings, name -> group(name).hasDiverged());
         this.bootstrap = new BootstrapInvariants(findings);
         this.maps = new MapWatch(history, findings, scenario.has(Trait.SMALL_LIMITS));
+        this.gossip = new GossipWatch(findings);
     }
 
     /** Follows a process that has just been started. */
@@ -69,7 +72,7 @@ final class Monitor {
         }
     }
 
-    /** Checks the life cycles and the maps of the running processes. */
+    /** Checks the life cycles, the gossip state and the maps of the running processes. */
     void sample(List<Application> running) {
         List<Application> withMaps = new ArrayList<>();
         for (Application application : running) {
@@ -77,6 +80,7 @@ final class Monitor {
             if (self == null) {
                 continue;
             }
+            holds.sample(application, self.announces(VoterReadiness.HELD_KEY), running);
             LifeCycleInvariants lifeCycle = lifeCycle(application);
             if (application.life().ready != History.NEVER) {
                 lifeCycle.announces(stage(self));
@@ -94,6 +98,7 @@ final class Monitor {
                 withMaps.add(application);
             }
         }
+        gossip.sample(running);
         maps.sample(withMaps, now());
         history.groups.forEach((name, group) -> group.hasDiverged = group(name).hasDiverged());
     }

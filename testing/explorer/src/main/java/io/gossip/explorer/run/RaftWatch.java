@@ -14,9 +14,11 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.invariant.ChannelInvariants;
 import io.gossip.explorer.invariant.LeaseInvariants;
 import io.gossip.explorer.invariant.ReplicaInvariants;
+import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.InstallSnapshotResponse;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
@@ -24,8 +26,10 @@ import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import java.lang.reflect.Field;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the invariants what the group member of one process does: each message, and its state after each turn of a loop. */
@@ -50,7 +54,8 @@ final class RaftWatch implements RaftTap.Listener {
     private final Life life;
     private final RaftGroupMember member;
     private final RaftMemberEnvironment clock;
-    private final Object lease;
+    private final ClientSessionLease lease;
+    private final Set<?> held;
     private final String name;
     private final int majority;
     private final Map<Call, Attempt> attempts = new HashMap<>();
@@ -59,6 +64,8 @@ final class RaftWatch implements RaftTap.Listener {
     private @Nullable ReplicaInvariants invariants;
     private boolean isOutdatedAndAlone;
     private long leaseEndNanos;
+    private long leaseMillis;
+    private List<?> heldBefore = List.of();
 
     RaftWatch(Monitor monitor, Application application, RaftGroupMember member) {
         this.monitor = monitor;
@@ -66,7 +73,8 @@ final class RaftWatch implements RaftTap.Listener {
         this.life = application.life();
         this.member = member;
         this.clock = (RaftMemberEnvironment) Fields.get(member, "environment");
-        this.lease = Fields.get(member, "lease");
+        this.lease = (ClientSessionLease) Fields.get(member, "lease");
+        this.held = (Set<?>) Fields.get(member, "locks", "held");
         this.name = (String) Fields.get(member, "self");
         this.majority = Objects.requireNonNull(life.options.getExpectedMembers()) / 2 + 1;
         this.leaseEndNanos = leaseEndNanos();
@@ -81,6 +89,7 @@ final class RaftWatch implements RaftTap.Listener {
     void afterTurn() {
         LiveReplica current = current();
         if (current != null && !current.server.isPaused()) {
+            current.afterTurn();
             Objects.requireNonNull(invariants).observe(current);
             if (isOutdatedAndAlone && current.leads()) {
                 life.ledAlone = Math.min(life.ledAlone, monitor.now());
@@ -91,6 +100,12 @@ final class RaftWatch implements RaftTap.Listener {
             monitor.leases().extended(life.name, endNanos / 1e6);
         }
         leaseEndNanos = endNanos;
+        if (!heldBefore.containsAll(held)) {
+            heldBefore = List.copyOf(held);
+            monitor.leases()
+                    .handedOut(life.name, Math.min(leaseMillis, lease.effectiveMillis()), clock.nanoTime() / 1e6);
+        }
+        leaseMillis = lease.effectiveMillis();
     }
 
     private long leaseEndNanos() {
@@ -129,6 +144,9 @@ final class RaftWatch implements RaftTap.Listener {
 
     @Override
     public void received(String origin, ConsistentDataMessage message) {
+        if (message instanceof ConsistentDataMessage.Raft raft && replica != null && isResponse(raft.message())) {
+            replica.heard(raft.message().getSender());
+        }
         if (!(message instanceof ConsistentDataMessage.Call call)) {
             return;
         }
@@ -147,6 +165,12 @@ final class RaftWatch implements RaftTap.Listener {
                 attempts.put(key, new Attempt(request, current, first.arrival(), null));
             }
         }
+    }
+
+    private static boolean isResponse(RaftMessage message) {
+        return message instanceof AppendEntriesSuccessResponse
+                || message instanceof AppendEntriesFailureResponse
+                || message instanceof InstallSnapshotResponse;
     }
 
     private LeaseInvariants.Renewal renewal() {

@@ -68,6 +68,10 @@ final class StoredLog implements Log {
 
     private void add(StoredRecord record) {
         if (record instanceof StoredRecord.Appended appended) {
+            if (appended.entry().getIndex() > lastIndex() + 1) {
+                identity = null; // no start could use a file with a gap
+                return;
+            }
             terms.subList((int) (appended.entry().getIndex() - snapshotIndex), terms.size())
                     .clear();
             terms.add(appended.entry().getTerm());

@@ -7,30 +7,86 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** Adds faults to a harsh scenario that are aimed at races which random timing hardly ever reaches. */
+/** Adds faults that are aimed at races which random timing hardly ever reaches. An ordinary scenario gets only those that are one short fault. */
 final class Races {
     private static final List<Action> ABSENCES = List.of(Action.PAUSE, Action.SUSPEND, Action.ISOLATE);
+    private static final int CHECKPOINTS = 3;
 
     private Races() {}
 
     static Scenario addTo(Scenario scenario) {
-        if (scenario.has(Trait.ORDINARY) || !scenario.hasConsistentData() || scenario.size() < 2) {
-            return scenario;
-        }
         SplittableRandom random = new SplittableRandom(-scenario.randomSeed()).split();
         List<Step> steps = new ArrayList<>(scenario.steps());
+        if (!scenario.has(Trait.ORDINARY) && scenario.hasConsistentData() && scenario.size() > 1) {
+            if (random.nextInt(3) == 0) {
+                steps.addAll(afterAnySleep(steps, random), returnAtExpiry(scenario, random));
+            } else if (random.nextBoolean()) {
+                steps.addAll(afterAnySleep(steps, random), returnAfterExpiry(scenario, random));
+            }
+            if (random.nextInt(3) == 0) {
+                steps.addAll(0, contestBootstrap(scenario, random));
+            }
+            if (random.nextInt(4) == 0) {
+                steps.addAll(afterAnySleep(steps, random), startBesideSilentVoters(scenario, random));
+            } else if (random.nextBoolean()) {
+                steps.addAll(afterAnySleep(steps, random), stopBesideSilentVoter(scenario, random));
+            }
+        }
+        if (scenario.has(Trait.DISKS) && random.nextBoolean()) {
+            steps.addAll(afterAnySleep(steps, random), checkpointSlowly(random));
+        }
+        return scenario.withSteps(steps);
+    }
+
+    /** {@return a place for further steps} It never separates a fault or a checkpoint from the step that it is aimed at. */
+    private static int afterAnySleep(List<Step> steps, SplittableRandom random) {
         int[] sleeps = IntStream.range(0, steps.size())
                 .filter(index -> steps.get(index).action() == Action.SLEEP)
                 .toArray();
-        if (random.nextInt(3) == 0) {
-            steps.addAll(sleeps[random.nextInt(sleeps.length)] + 1, returnAtExpiry(scenario, random));
-        } else if (random.nextBoolean()) {
-            steps.addAll(sleeps[random.nextInt(sleeps.length)] + 1, returnAfterExpiry(scenario, random));
+        return IntStream.of(sleeps)
+                .skip(random.nextInt(sleeps.length))
+                .filter(index -> !isAimed(steps.get(index - 1).action()))
+                .map(index -> index + 1)
+                .findFirst()
+                .orElse(steps.size());
+    }
+
+    private static boolean isAimed(Action action) {
+        return action.isFault() || action == Action.CHECKPOINT;
+    }
+
+    /** Lets each phase of the leader's checkpoints last long enough to meet writes. */
+    private static List<Step> checkpointSlowly(SplittableRandom random) {
+        List<Step> steps = new ArrayList<>();
+        steps.add(new Step(Action.SLOW_DISK, Scenario.LEADER, random.nextLong(50, 400), CHECKPOINTS * 2_000));
+        for (int count = 0; count < CHECKPOINTS; count++) {
+            steps.add(new Step(Action.CHECKPOINT, Scenario.LEADER, 0, 0));
+            steps.add(new Step(Action.SLEEP, 0, 0, random.nextLong(500, 2_000)));
         }
-        if (random.nextInt(3) == 0) {
-            steps.addAll(0, contestBootstrap(scenario, random));
-        }
-        return scenario.withSteps(steps);
+        return steps;
+    }
+
+    /** Starts a member beside the first, while the others are cut off for longer than the short limits of a hold. */
+    private static List<Step> startBesideSilentVoters(Scenario scenario, SplittableRandom random) {
+        long millis = random.nextLong(35_000, 60_000);
+        List<Step> steps = new ArrayList<>();
+        IntStream.rangeClosed(2, scenario.size())
+                .forEach(member -> steps.add(new Step(Action.ISOLATE, member, 0, millis)));
+        steps.add(new Step(Action.START, scenario.size() + 1, 0, 0));
+        steps.add(new Step(Action.SLEEP, 0, 0, millis));
+        return steps;
+    }
+
+    /** Restarts a member while another has been absent for long enough that the leader knows it. */
+    private static List<Step> stopBesideSilentVoter(Scenario scenario, SplittableRandom random) {
+        int absent = random.nextInt(scenario.size()) + 1;
+        int stopped = absent % scenario.size() + 1;
+        return List.of(
+                new Step(ABSENCES.get(random.nextInt(ABSENCES.size())), absent, 0, random.nextLong(5_000, 30_000)),
+                new Step(Action.SLEEP, 0, 0, random.nextLong(1_000, 5_000)),
+                new Step(Action.STOP, stopped, 0, 0),
+                new Step(Action.AWAIT_END, stopped, 0, 0),
+                new Step(Action.START, stopped, 0, 0));
     }
 
     /** Makes a round of Paxos outlast the time between two, so that proposals overtake each other. */

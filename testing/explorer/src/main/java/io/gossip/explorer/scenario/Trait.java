@@ -41,6 +41,8 @@ public enum Trait {
     NEW_DEFAULTS,
     /** Every second process that starts has them, as during a rolling update or its rollback. */
     MIXED_DEFAULTS,
+    /** {@code tombstone-grace-period} is so short that many faults outlast it, and make members fetch each other's keys again. */
+    SHORT_TOMBSTONES,
     /** {@code quorum-recovery=available}, which may lose data. */
     AVAILABLE_RECOVERY;
 

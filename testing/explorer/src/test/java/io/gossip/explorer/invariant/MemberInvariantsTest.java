@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.EntryStatus;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.core.state.NodeSnapshot;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.check.Findings;
 import io.gossip.explorer.check.Verdict;
@@ -23,7 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Makes each invariant of the leases, the life cycle, the maps and the channels fail with forged events. */
+/** Makes each invariant of the leases, the life cycle, gossip, the maps and the channels fail with forged events. */
 class MemberInvariantsTest {
     private static final Session SESSION = new Session("group", 7);
     private static final byte[] FIRST = {1};
@@ -35,6 +40,7 @@ class MemberInvariantsTest {
     private final Life two = new Life(2, "two", "address 2", 0);
     private final LeaseInvariants leases = new LeaseInvariants(findings, "diverged"::equals);
     private final LifeCycleInvariants lifeCycle = new LifeCycleInvariants(one, findings);
+    private final GossipInvariants gossip = new GossipInvariants(one, findings);
     private final MapInvariants maps = new MapInvariants("session", findings);
     private final ChannelInvariants channel = new ChannelInvariants(one, history, findings);
 
@@ -67,6 +73,16 @@ class MemberInvariantsTest {
         leases.confirmed(SESSION, new Renewal("one", 10_000, 50_000, 1_000));
         leases.extended("two", 2_000);
 
+        assertViolated(Checker.HOLDER_LEASE);
+    }
+
+    @Test
+    void aLockIsHandedOutInTheFirstHalfOfTheLease() {
+        leases.confirmed(SESSION, new Renewal("one", 10_000, 50_000, 1_000));
+        leases.handedOut("one", 10_000, 5_499);
+        assertHolds(Checker.HOLDER_LEASE);
+
+        leases.handedOut("one", 10_000, 5_502);
         assertViolated(Checker.HOLDER_LEASE);
     }
 
@@ -126,6 +142,33 @@ class MemberInvariantsTest {
 
         lifeCycle.isJudged(two, true, false);
         assertViolated(Checker.CERTAIN_ENDS);
+    }
+
+    @Test
+    void theMemberTableAgreesWithTheEngine() {
+        gossip.lists(two, true, true);
+        gossip.lists(two, false, false);
+        assertHolds(Checker.MEMBER_TABLE);
+
+        gossip.lists(two, true, false);
+        assertViolated(Checker.MEMBER_TABLE);
+    }
+
+    private static NodeSnapshot state(long version, KeyMutation... entries) {
+        NodeIdentity owner = new NodeIdentity("two", 1, GossipAddress.parse("10.0.0.2:7280"));
+        return new NodeSnapshot(owner, 0, List.of(entries), version, 0);
+    }
+
+    @Test
+    void aCopyAtTheOwnersVersionHasNoKeyThatTheOwnerHasDeleted() {
+        KeyMutation value = new KeyMutation("key", "value", 1, EntryStatus.SET);
+        KeyMutation tombstone = new KeyMutation("key", "", 2, EntryStatus.TOMBSTONE);
+        gossip.holds(state(1, value), state(2));
+        gossip.holds(state(2, tombstone), state(2));
+        assertHolds(Checker.EQUAL_KEYS);
+
+        gossip.holds(state(2, value), state(2));
+        assertViolated(Checker.EQUAL_KEYS);
     }
 
     private static VersionedMapEntry write(long number) {

@@ -34,6 +34,7 @@ class RaftInvariantsTest {
         final List<Integer> terms = new ArrayList<>();
         final List<String> operations = new ArrayList<>();
         List<String> voters = List.of("a", "b", "c");
+        List<String> silent = List.of();
         int term;
         boolean hasVoted;
         boolean leads;
@@ -125,6 +126,11 @@ class RaftInvariantsTest {
         @Override
         public Collection<?> voters() {
             return voters;
+        }
+
+        @Override
+        public boolean hears(Object voter) {
+            return !silent.contains(voter.toString());
         }
 
         @Override
@@ -283,6 +289,20 @@ class RaftInvariantsTest {
         a.commit(2);
 
         assertViolated(Checker.COMMIT_QUORUM);
+    }
+
+    @Test
+    void aRemovalLeavesAMajorityThatResponds() {
+        a.silent = List.of("c");
+        a.voters = List.of("a", "b", "c", "d");
+        a.append(1, "d joins");
+        a.voters = List.of("a", "b", "c");
+        a.append(1, "d leaves");
+        assertViolated();
+
+        a.voters = List.of("a", "c");
+        a.append(1, "b leaves");
+        assertViolated(Checker.VOTER_REMOVAL);
     }
 
     @Test
