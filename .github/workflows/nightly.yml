@@ -221,6 +221,10 @@ jobs:
           - name: vertx-suite-defaults
             command: mvn -Pall-tests -pl gossip-cluster-manager -am verify -Dsuite.defaults=0.6
             minutes: 45
+          - name: upgrades
+            build: -DskipTests package
+            command: .ci/compatible upgrade
+            minutes: 45
           - name: drop-in
             build: -DskipTests package
             command: .ci/drop-in long

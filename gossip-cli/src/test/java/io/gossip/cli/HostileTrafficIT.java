@@ -35,6 +35,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Timeout;
  * peers. {@code -Dgossip.hostile.datagrams=N} and {@code -Dgossip.hostile.seconds=S} limit the flood.
  */
 @Timeout(600)
+@Tag("long")
 final class HostileTrafficIT {
     private static final int DATAGRAMS = Integer.getInteger("gossip.hostile.datagrams", 1_000_000);
 

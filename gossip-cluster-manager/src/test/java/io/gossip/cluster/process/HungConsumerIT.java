@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * form is {@code -Dgossip.hung.seconds=300 -Dgossip.hung.heap=256m}.
  */
 @Timeout(1_800)
+@Tag("long")
 class HungConsumerIT {
     private static final int SECONDS = Integer.getInteger("gossip.hung.seconds", 10);
     private static final String HEAP = System.getProperty("gossip.hung.heap", "48m");

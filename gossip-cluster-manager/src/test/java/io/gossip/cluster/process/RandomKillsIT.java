@@ -20,12 +20,14 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Four members under load, of which one or two are killed, frozen, restarted or partitioned in each round. After the
  * fault, and again after its repair, no request may go to an absent member, and each present member must get its share.
  */
+@Tag("long")
 class RandomKillsIT {
     private static final List<String> NODE_IDS = List.of("a", "b", "c", "d");
     private static final int SHARE = 3;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits of a map with {@code -Xmx256m} and default settings. */
@@ -31,6 +32,7 @@ class MapLimitIT {
     }
 
     @Test
+    @Tag("long")
     void rejectsWritesAtTheLimitAndKeepsWorking() {
         fillUntilRejected();
         int stored = sessions.model().size();

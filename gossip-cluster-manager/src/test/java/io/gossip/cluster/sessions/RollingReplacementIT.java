@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replaces pods one at a time under load, with a surge of one, while one member stays up throughout. */
+@Tag("long")
 class RollingReplacementIT {
     private static final int REPLACEMENTS = Scale.of("replacements", 6, 100);
     private static final int SESSIONS = Scale.of("count", 10_000, 100_000);

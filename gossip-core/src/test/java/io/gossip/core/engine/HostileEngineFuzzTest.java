@@ -20,6 +20,7 @@ class HostileEngineFuzzTest {
 
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
+    @Tag("long")
     void keepsInvariantsForRandomInput(long randomSeed) {
         Random random = new Random(randomSeed);
         for (int i = 0; i < 10; i++) {

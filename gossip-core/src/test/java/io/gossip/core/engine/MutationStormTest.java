@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dgossip.storm.datagrams=N} sets their number.
  */
 @Tag("slow")
+@Tag("long")
 class MutationStormTest {
     private static final int DATAGRAMS = Integer.getInteger("gossip.storm.datagrams", 50_000);
     private static final int PER_ROUND = 1_000;

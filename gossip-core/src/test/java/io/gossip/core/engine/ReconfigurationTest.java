@@ -82,6 +82,7 @@ class ReconfigurationTest {
     @ParameterizedTest(name = "random seed {0}")
     @MethodSource("io.gossip.core.RandomSeeds#seeds")
     @Tag("slow")
+    @Tag("long")
     void randomChangesCauseNoFalsePositives(long randomSeed) {
         Random random = new Random(randomSeed);
         start(5, DetectorRule.SELF_DOUBTING);

@@ -13,6 +13,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Checks what the manual says about {@link InvoiceTest} with a store that ignores the fencing token. */
 @Tag("slow")
+@Tag("long")
 class StaleWriteTest {
     /** Only the test below runs it. Other faults than pauses would only make the search longer. */
     static class Unfenced {

@@ -46,6 +46,7 @@ class CatalogueTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("small")
+    @Tag("long")
     void invariantsHold(String name) {
         run(Catalogue.read(name), "");
     }

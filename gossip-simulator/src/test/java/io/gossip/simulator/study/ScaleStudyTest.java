@@ -23,6 +23,7 @@ class ScaleStudyTest {
 
     // Sums over several clusters, because the time at which the last heartbeat before a crash has spread is random.
     @Test
+    @Tag("long")
     void modelledClusterMatchesRealDetectionTime() {
         ScaleStudy study = new ScaleStudy(() -> 0);
         double realSeconds = 0;

@@ -64,6 +64,7 @@ class AddressReuseTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("long")
     void applicationsStayApart(End end, int gapSeconds, boolean isConsistent) {
         Simulation.run(gapSeconds + end.name().hashCode(), simulation -> {
             Application shop = new Application(simulation, "shop");

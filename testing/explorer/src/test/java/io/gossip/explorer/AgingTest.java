@@ -116,6 +116,7 @@ class AgingTest {
 
     /** A restart would hide a leak in the heap. */
     @Test
+    @Tag("long")
     void nothingGrowsIfTheRolloutsSpareOneMember() {
         Fleet.run(SEED, fleet -> new Years(fleet, 1).assertNothingGrows());
     }

@@ -61,6 +61,7 @@ class DroppedConnectionTest {
 
     @ParameterizedTest
     @MethodSource("drops")
+    @Tag("long")
     void eachConnectionOfThePeerPortIsReplaced(Direction direction, boolean isBusy, boolean hasSecret) {
         Simulation.run(1, simulation -> {
             SingletonCluster cluster = new SingletonCluster(simulation, 2, 0, options(hasSecret));

@@ -211,6 +211,7 @@ class LostMachineTest {
     }
 
     @Test
+    @Tag("long")
     void withAPauseTimeoutLossesAndCrashesAreDetectedAsQuickly() {
         List<Duration> without = meanTimesBesideAPause(new GossipNodeOptions());
         List<Duration> with = meanTimesBesideAPause(tolerant());

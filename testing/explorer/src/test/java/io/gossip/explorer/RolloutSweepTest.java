@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * </ul>
  */
 @Tag("slow")
+@Tag("long")
 class RolloutSweepTest {
     /** Has every style, fault and moment. */
     private static final String SAMPLE = "1,45,91,423,451,469,802,855";

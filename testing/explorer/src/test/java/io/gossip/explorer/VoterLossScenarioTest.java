@@ -110,6 +110,7 @@ class VoterLossScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void aGroupInThreeZonesSurvivesTheLossOfEach(boolean isPartition) {
         Scenario scenario = Scenario.of(1, 6, Seeds.ALL).startAll().sleep(20_000);
         for (int first = 1; first < 6; first += 2) {

@@ -233,6 +233,7 @@ class SingletonSimulationTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void runsEachOnceUnderRandomFaults(long randomSeed) {
         start(randomSeed, 5, SIX);
         for (int round = 0; round < 10; round++) {
