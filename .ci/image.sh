@@ -3,14 +3,24 @@
 #
 # The part "image" of .ci/containers.
 
+build_with() { # NAME ARGUMENT...
+  podman build --pull-never --layers=false --format=docker --network=host --cgroup-parent="$(cgroup)" -t "$@" >"$WORK/build.log" 2>&1 ||
+    fail "the image $1 does not build"
+  rm "$WORK/build.log"
+}
+
 build_image() {
   echo "the image builds from a checkout with umask 027"
   copy_sources "$WORK/source"
   chmod -R g-w,o= "$WORK/source"
-  podman build --pull-never --layers=false --format=docker --network=host --cgroup-parent="$(cgroup)" -t gossip \
-    --build-arg BUILD_IMAGE=localhost/maven --build-arg BASE_IMAGE=localhost/base \
-    -v "$(realpath "$WORK/repository"):/root/.m2/repository:ro" "$WORK/source" >"$WORK/build.log" 2>&1 || fail "the image does not build"
-  rm "$WORK/build.log"
+  build_with gossip --build-arg BUILD_IMAGE=localhost/maven --build-arg BASE_IMAGE=localhost/base \
+    -v "$(realpath "$WORK/repository"):/root/.m2/repository:ro" "$WORK/source"
+}
+
+build_shop_image() {
+  echo "the shop's image builds from a jar that only its owner can read"
+  install -D -m 600 "$WORK/shop.jar" "$WORK/source/examples/launcher/target/shop.jar"
+  build_with shop --from localhost/maven -f "$WORK/source/deploy/shop/Dockerfile" "$WORK/source/examples/launcher"
 }
 
 has_state() { [[ $(curl -fs -m 30 "$(address_of a):8080/api/v1/members/$1") == *"\"state\":\"$2\""* ]]; } # MEMBER STATE
@@ -54,8 +64,8 @@ test_slow_start() {
 
 start_shop() { # NUMBER VOLUME
   install -d -o 10001 "$WORK/volume-$2"
-  start_container "shop-$1" shop --user 10001 -e GOSSIP_EXPECTED_MEMBERS=3 -e GOSSIP_CONSISTENT_DATA_DIR=/data -v "$WORK/volume-$2:/data" \
-    -v "$WORK/shop.jar:/shop.jar:ro" localhost/maven java -XX:TieredStopAtLevel=1 -jar /shop.jar -cluster
+  start_container "shop-$1" shop -e GOSSIP_EXPECTED_MEMBERS=3 -e GOSSIP_CONSISTENT_DATA_DIR=/data -v "$WORK/volume-$2:/data" \
+    -e JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 localhost/shop
 }
 
 orders() { sed -n "s/.*$1 order \([0-9]*\).*/\1/p" "${@:2}" | sort -n; } # VERB LOG...
@@ -96,6 +106,7 @@ test_image() {
   remove_containers
   test_slow_start
   remove_containers
+  build_shop_image
   test_launcher_example
   remove_containers
 }

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# A podman for .ci/containers, whose state is in $WORK, with stand-ins for the base images of the Dockerfile.
+# A podman for .ci/containers, whose state is in $WORK, with stand-ins for the base images of the Dockerfiles.
 
 # Downloads what the tests need, before they lose the network.
 prepare_image() {
