@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,20 @@ final class EvenVoterQuorumWorkaround {
     /** The latest response of each voter that the leader has not seen in full. */
     private final Map<RaftEndpoint, AppendEntriesSuccessResponse> withheld = new LinkedHashMap<>();
 
+    /** The arrival of each voter's latest response, if that was withheld. It outlasts the last replay. */
+    private final Map<RaftEndpoint, Long> arrivals = new HashMap<>();
+
+    private final LongSupplier clockMillis;
     private int term;
+
+    EvenVoterQuorumWorkaround(LongSupplier clockMillis) {
+        this.clockMillis = clockMillis;
+    }
+
+    /** {@return when a follower last responded} MicroRaft's {@code timestamp} also advances with each replay of a withheld response. */
+    long arrivalMillis(RaftEndpoint follower, long timestamp) {
+        return arrivals.getOrDefault(follower, timestamp);
+    }
 
     /**
      * {@return the messages to pass to the Raft node, in order, in place of one that was received}
@@ -58,14 +72,19 @@ final class EvenVoterQuorumWorkaround {
         if (term != currentTerm) {
             term = currentTerm;
             withheld.clear();
+            arrivals.clear();
             forgetAcknowledgements();
+        }
+        RaftEndpoint sender = message.getSender();
+        Long queryNumber = message.getTerm() == term ? queryNumber(message) : null;
+        if (queryNumber != null && !arrivals.isEmpty()) {
+            arrivals.keySet().retainAll(voters);
+            arrivals.remove(sender);
         }
         if (voters.size() <= 2 || voters.size() % 2 != 0) {
             return releaseAll(message);
         }
-        RaftEndpoint sender = message.getSender();
-        Long queryNumber = queryNumber(message);
-        if (queryNumber == null || message.getTerm() != term || !voters.contains(sender)) {
+        if (queryNumber == null || !voters.contains(sender)) {
             return List.of(message);
         }
         queryNumbers.merge(sender, queryNumber, Math::max);
@@ -105,6 +124,7 @@ final class EvenVoterQuorumWorkaround {
             messages.add(limit.cap(snapshot));
         } else if (message instanceof AppendEntriesSuccessResponse success && !limit.covers(success)) {
             withheld.put(success.getSender(), success);
+            arrivals.put(success.getSender(), clockMillis.getAsLong());
             messages.add(limit.cap(success, NO_FLOW_CONTROL));
         } else {
             messages.add(message);

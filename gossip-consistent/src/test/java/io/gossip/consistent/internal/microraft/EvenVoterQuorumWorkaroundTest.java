@@ -21,7 +21,7 @@ class EvenVoterQuorumWorkaroundTest {
             .<RaftEndpoint>map(member -> new VoterId(member, 0))
             .toList();
 
-    private final EvenVoterQuorumWorkaround quorum = new EvenVoterQuorumWorkaround();
+    private final EvenVoterQuorumWorkaround quorum = new EvenVoterQuorumWorkaround(() -> 0);
 
     @Test
     void passesOnOnlyWhatTwoFollowersOfFourVotersHaveAcknowledged() {

@@ -142,12 +142,7 @@ class RestoredNodeTest {
         PatchedMicroRaftNode node = restart();
         preVote(node, B);
         vote(node, B);
-        node.receive(FACTORY.createAppendEntriesSuccessResponseBuilder()
-                .setGroupId("g")
-                .setSender(B)
-                .setTerm(2)
-                .setLastLogIndex(1)
-                .build());
+        acknowledge(node, B, 1);
 
         for (int i = 0; i < 3; i++) {
             assertThat(node.progress().get(1).silentMillis()).isZero();
@@ -159,6 +154,29 @@ class RestoredNodeTest {
                     .build());
         }
         assertThat(node.progress().get(1).silentMillis()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void oneOfFourVotersStaysSilentWhileAnotherCatchesUpWithItsLastResponse() throws IOException {
+        begin("a", "b", "c", "d");
+        PatchedMicroRaftNode node = restart();
+        List.of(B, C).forEach(voter -> preVote(node, voter));
+        List.of(B, C).forEach(voter -> vote(node, voter));
+        while (node.lastIndex() < 10) {
+            assertThat(node.replicate(set(1))).isNotDone();
+        }
+        acknowledge(node, B, 10);
+
+        for (long index = 1; index <= 10; index++) {
+            pass(200);
+            acknowledge(node, C, index);
+
+            assertThat(node.commitIndex()).isEqualTo(index);
+            assertThat(node.progress().get(1).silentMillis()).isEqualTo(200 * index);
+            assertThat(node.progress().get(2).silentMillis()).isZero();
+        }
+        acknowledge(node, B, 10);
+        assertThat(node.progress().get(1).silentMillis()).isZero();
     }
 
     /** A loop over the largest index would take centuries. The other indexes pass 2^31 and 2^32. */
@@ -279,6 +297,15 @@ class RestoredNodeTest {
                 .setSender(voter)
                 .setTerm(2)
                 .setGranted(true)
+                .build());
+    }
+
+    private static void acknowledge(PatchedMicroRaftNode node, VoterId follower, long index) {
+        node.receive(FACTORY.createAppendEntriesSuccessResponseBuilder()
+                .setGroupId("g")
+                .setSender(follower)
+                .setTerm(2)
+                .setLastLogIndex(index)
                 .build());
     }
 
