@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member does not wait for something that cannot respond, and still waits for what can. All times are virtual. */
 @Tag("slow")
@@ -105,6 +107,27 @@ class NeedlessWaitTest {
 
             assertThat(within(simulation, ofMillis(1_700), read(members.get(1))))
                     .isEqualTo("alice");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void aMemberThatReturnsDoesNotMakeOneThatResumesWaitForALostMachine(long seed) {
+        Simulation.run(seed, simulation -> {
+            List<Member> members = cluster(simulation, 3, new GossipNodeOptions());
+            members.get(2).host().powerOff();
+            Fault isolation =
+                    simulation.network().partition(List.of(members.get(0).host()));
+            simulation.sleep(ofSeconds(30));
+            simulation.await(write(members.get(0)));
+            Fault stall = members.get(1).stallNode();
+            isolation.end();
+            simulation.sleep(ofSeconds(10));
+
+            stall.end();
+
+            assertThat(within(simulation, ofMillis(2_500), read(members.get(1))))
+                    .isEqualTo("bob");
         });
     }
 

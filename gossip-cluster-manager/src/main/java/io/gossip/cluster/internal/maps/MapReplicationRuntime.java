@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -556,13 +557,16 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     }
 
     @Override
-    public boolean callSilentPeers() {
+    public boolean callSilentPeers(Predicate<NodeIdentity> isAwaited) {
         List<NodeIdentity> silent = serving().silent(0);
+        if (silent.stream().noneMatch(isAwaited)) {
+            return false;
+        }
         silent.stream()
                 .limit(MAX_CALLS_PER_TICK)
                 .forEach(peer ->
                         context.runOnContext(later -> NodeInternals.of(node).contactSeed(peer.gossipAddress())));
-        return !silent.isEmpty();
+        return true;
     }
 
     @Override

@@ -99,9 +99,7 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
         if (isOutgoing) {
             connectFailed(peer);
         } else if (member != null && member.replicates() && !member.isLive()) {
-            if (member.member().wasEverLive()) { // a new member is no sign that a silent one will return
-                replicator.deadPeerConnected();
-            }
+            replicator.deadPeerConnected(peer);
         } else if (member != null && keys == null) { // with signatures, it may be a member that is ignored
             onUnannounced.accept(peer);
         }

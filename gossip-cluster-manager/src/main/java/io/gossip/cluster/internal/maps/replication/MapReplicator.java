@@ -7,6 +7,7 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.common.internal.status.SuspendDetector;
 import io.gossip.core.identity.NodeIdentity;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,10 @@ public final class MapReplicator {
     private long resyncStartMillis;
     private long resumedAtMillis;
     private long resyncProgressMillis;
-    private long refusedAtMillis = -1;
+
+    /** The listed members that have tried to connect while they were not live. A tick clears it, except after a pause. */
+    private final Set<NodeIdentity> returning = new HashSet<>();
+
     private final SuspendDetector suspends;
     private final RunningClock clock;
     private long lastTickMillis;
@@ -268,8 +272,8 @@ public final class MapReplicator {
     }
 
     /** Records that a member which gossip takes for dead has tried to connect. After a pause, the failure detector needs a round to follow. */
-    public void deadPeerConnected() {
-        refusedAtMillis = runningMillis();
+    public void deadPeerConnected(NodeIdentity identity) {
+        returning.add(identity);
     }
 
     /** Ends the connection to a member that is no longer trusted or has left. */
@@ -459,6 +463,8 @@ public final class MapReplicator {
         long now = clock.millis();
         if (isResyncing) {
             checkResync(now);
+        } else {
+            returning.clear();
         }
         clearCheckedSuspects();
         store.floors().advance(lastTickWallMillis);
@@ -557,8 +563,8 @@ public final class MapReplicator {
 
     private void checkResync(long now) {
         boolean awaitsNotice = now - resumedAtMillis < NOTICE_MILLIS;
-        boolean mayReturn = awaitsNotice || refusedAtMillis >= resumedAtMillis;
-        if (mayReturn && now - resyncStartMillis < REVIVAL_MILLIS && environment.callSilentPeers()) {
+        if (now - resyncStartMillis < REVIVAL_MILLIS
+                && environment.callSilentPeers(peer -> awaitsNotice || returning.contains(peer))) {
             return;
         }
         List<NodeIdentity> remaining = status.peersToCatchUpWith(awaitsNotice);

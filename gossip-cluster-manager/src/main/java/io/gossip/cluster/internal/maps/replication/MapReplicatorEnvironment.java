@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.maps.replication;
 
 import io.gossip.core.identity.NodeIdentity;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The clocks and the network of a {@link MapReplicator}. No method calls the replicator before it returns. */
 public interface MapReplicatorEnvironment {
@@ -21,8 +22,8 @@ public interface MapReplicatorEnvironment {
     /** {@return whether a member can read {@link ReplicationMessage.Floors}} */
     boolean acceptsFloors(NodeIdentity peer);
 
-    /** Probes the members that may be serving out of contact; {@return whether there are any} */
-    boolean callSilentPeers();
+    /** Probes the members that may be serving out of contact, if one of them is awaited; {@return whether one is} */
+    boolean callSilentPeers(Predicate<NodeIdentity> isAwaited);
 
     /** Reports that writes stopped waiting for a member, because it did not acknowledge them in time. */
     void peerTimedOut(NodeIdentity peer);

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -622,7 +623,7 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Override
-    public boolean callSilentPeers() {
+    public boolean callSilentPeers(Predicate<NodeIdentity> isAwaited) {
         return false;
     }
 

@@ -22,6 +22,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Replicas in virtual time, with the real codec, a model of TCP, and a failure detector that is a few seconds late. */
@@ -272,7 +273,7 @@ final class SimulatedCluster {
         }
 
         @Override
-        public boolean callSilentPeers() {
+        public boolean callSilentPeers(Predicate<NodeIdentity> isAwaited) {
             return false;
         }
 
