@@ -46,8 +46,10 @@ public final class PendingKeys {
                 || member.announces(ReservedKeys.GROUP_CLIENT)) {
             return false;
         }
-        boolean areExpected =
-                isBehind || member.announced(Capabilities.KEY).contains(RaftGroupMembershipAnnouncement.CAPABILITY);
+        List<String> capabilities = member.announced(Capabilities.KEY);
+        // Every release that has RESUME shows its group by a capability, so its other keys do not matter.
+        boolean areExpected = capabilities.contains(RaftGroupMembershipAnnouncement.CAPABILITY)
+                || (isBehind && !capabilities.contains(Member.RESUME));
         if (!areExpected && member.announces(ReservedKeys.CAN)) {
             return false;
         }

@@ -27,7 +27,8 @@ class PendingKeysTest {
             live,    zone=a,                     false,  3
             live,    zone=a,                     true,  30
             live,    can=resume,                 false,  0
-            live,    can=resume,                 true,  30
+            live,    can=resume,                 true,   0
+            live,    can=push,                   true,  30
             live,    can=raft-v2,                false, 30
             live,    can=raft-v2 group=1,        true,   0
             live,    can=raft-v2 group-client=1, true,   0
