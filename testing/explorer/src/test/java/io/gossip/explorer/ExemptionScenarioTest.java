@@ -10,6 +10,7 @@ import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Hold;
+import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.Scenario;
@@ -80,6 +81,32 @@ class ExemptionScenarioTest {
 
         assertThat(outcome.violated()).containsOnly(Checker.CERTAIN_ENDS);
         assertThat(outcome.history().groups).hasSize(1);
+    }
+
+    /** A known limit of the gossip fallback. Member 2 has a working link, but fetches only one datagram in each round trip. */
+    @Test
+    void withSmallDatagramsRegistrationsStayBehindTheEntriesOfTheFallback() {
+        Scenario scenario = Scenario.of(2, 3, Seeds.ALL)
+                .withoutConsistentData()
+                .with(Trait.FULL_WORKLOAD)
+                .startAll()
+                .fill(1, 300)
+                .delay(2, 45, 60_000)
+                .delay(3, 725, 30_000)
+                .sleep(8_000)
+                .start(4)
+                .sleep(1_600)
+                .delay(4, 525, 5_700)
+                .awaitReady(4)
+                .sleep(20_000);
+
+        Outcome outcome = violates(scenario.with(Trait.SMALL_DATAGRAMS), Checker.EVENT_BUS);
+
+        assertThat(outcome.violated()).isSubsetOf(Checker.EVENT_BUS, Checker.KEYED_REQUESTS, Checker.AVAILABILITY);
+        assertThat(outcome.history().probes)
+                .flatMap(Probe::problems)
+                .contains("gossip_fallback", "unconfirmed_registrations");
+        passes(scenario, Checker.EVENT_BUS);
     }
 
     @Test

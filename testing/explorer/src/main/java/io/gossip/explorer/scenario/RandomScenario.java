@@ -66,9 +66,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
             sometimes(20, Trait.SECRET);
             EnumSet.range(Trait.ZONES, Trait.SMALL_LIMITS).forEach(trait -> sometimes(5, trait));
         }
-        // The manual asks for tombstones that outlast a transfer, which takes many seconds with small datagrams on a
-        // slow link.
-        if (scenario.randomSeed() % 3 == 0 && !scenario.has(Trait.SMALL_DATAGRAMS)) {
+        if (scenario.randomSeed() % 3 == 0) {
             scenario = scenario.with(Trait.SHORT_TOMBSTONES);
         }
     }
