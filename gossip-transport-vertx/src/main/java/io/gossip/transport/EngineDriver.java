@@ -675,6 +675,10 @@ final class EngineDriver {
         return engine.isUnanswered(member);
     }
 
+    boolean isInTransit(NodeIdentity member) {
+        return engine.isInTransit(member);
+    }
+
     MemberTable members() {
         return members;
     }

@@ -611,6 +611,11 @@ public final class GossipNode {
         }
 
         @Override
+        public boolean isInTransit(NodeIdentity member) {
+            return driver.isInTransit(member);
+        }
+
+        @Override
         public Runnable observePauses(Runnable observer) {
             return driver.listeners().observePauses(observer);
         }

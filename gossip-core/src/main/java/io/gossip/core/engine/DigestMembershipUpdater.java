@@ -177,8 +177,11 @@ final class DigestMembershipUpdater {
             int slot = members.index.slotOf(identity);
             if (slot >= 0) {
                 processHeartbeat(slot, digest.heartbeat(i), context);
+                if (context.level() == SourceAddressTrustTracker.Level.TRUSTED) {
+                    firstResponses.shown(identity, digest.maxVersion(i), context.address());
+                }
             } else if (!identity.equals(self)) {
-                admit(identity, digest.heartbeat(i), context);
+                admit(identity, digest.heartbeat(i), digest.maxVersion(i), context);
             } else if (!selfSeen) {
                 selfSeen = true;
                 leave.shown(context.address(), digest.maxVersion(i), false);
@@ -191,7 +194,7 @@ final class DigestMembershipUpdater {
         }
     }
 
-    private void admit(NodeIdentity identity, long heartbeat, Context context) {
+    private void admit(NodeIdentity identity, long heartbeat, long version, Context context) {
         TrackedMember member = admission.consider(
                 identity, heartbeat, context.digest(), context.address(), context.level(), context.nowNanos());
         if (member != null) {
@@ -199,7 +202,7 @@ final class DigestMembershipUpdater {
                 HeartbeatArrivalRecorder.heard(members, member.slot(), context.listenedNanos());
             }
             members.index.mention(member.slot());
-            firstResponses.admitted(identity);
+            firstResponses.admitted(identity, version);
         }
     }
 

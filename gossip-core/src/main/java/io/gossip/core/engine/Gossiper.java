@@ -275,6 +275,16 @@ public final class Gossiper {
     }
 
     /**
+     * Returns whether the first transfer of a member's keys is unfinished: its copy has never reached the version that digests show.
+     * Until then, a missing key may exist at its owner. No effect reports the end.
+     *
+     * @param member the member; the result is false if it is unknown
+     */
+    public boolean isInTransit(NodeIdentity member) {
+        return firstResponses.isInTransit(member);
+    }
+
+    /**
      * Returns the time since the heartbeat of a member last rose, as the failure detector counts it.
      *
      * @param member the member

@@ -2,16 +2,25 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import java.time.Duration;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a partition heals, members are live before the keys that name their group have arrived. */
+/** After a start or a partition, members are live before the keys that show their group and their cluster manager have arrived. */
 @Tag("slow")
 class LateKeysTest {
     @Test
@@ -31,5 +40,57 @@ class LateKeysTest {
                 .sleep(5_000);
 
         assertThat(passes(scenario, Checker.LINEARIZABILITY).history().groups).hasSize(1);
+    }
+
+    /** After 12 minutes, the tombstone is gone, so the transfer begins with a reset. */
+    @ParameterizedTest
+    @CsvSource({"0", "12"})
+    void aLongTransferFromAPlainNodeDelaysNoBootstrapAndIsNoProblem(int ageMinutes) {
+        Fleet.run(1, fleet -> {
+            Host host = fleet.newHost("plain");
+            Member plain = host.startNode(
+                    new GossipNodeOptions().addSeedNode(host.gossipAddress()).setMaxDatagramBytes(1_232));
+            fleet.simulation.await(plain.ready());
+            fleet.at(
+                    plain,
+                    vertx -> requireNonNull(plain.node()).withState(access -> {
+                        new Random(1).longs(10_000).forEach(number -> access.set("key" + number, "value"));
+                        access.set("gone", "value");
+                        access.delete("gone");
+                        return true;
+                    }));
+            fleet.simulation.sleep(Duration.ofMinutes(ageMinutes));
+            fleet.simulation.network().delay(host, Duration.ofMillis(100));
+            fleet.options.addSeedNode(host.gossipAddress());
+
+            fleet.start(3, 0);
+
+            Member first = fleet.data.get(0);
+            assertThat(fleet.increment(first)).isOne();
+            assertThat(fleet.problems(first)).isEmpty();
+            assertThat(NodeInternals.of(requireNonNull(first.node()))
+                            .isInTransit(requireNonNull(plain.node()).self()))
+                    .isTrue();
+        });
+    }
+
+    /** In the last case, a member connects while a part of its keys is still missing. */
+    @ParameterizedTest
+    @CsvSource({"2, OLD", "3, SHORT_TOMBSTONES"})
+    void aMemberThatRestartsBehindASlowLinkReportsThoseWhoseKeysAreStillArriving(long seed, Trait trait) {
+        Scenario scenario = Scenario.of(seed, 5, Seeds.PLAIN_NODE)
+                .with(Trait.FULL_WORKLOAD)
+                .with(Trait.SMALL_DATAGRAMS)
+                .with(trait)
+                .startAll()
+                .sleep(8_000)
+                .start(6)
+                .awaitReady(6)
+                .delay(5, 725, 36_000)
+                .stop(5)
+                .awaitEnd(5)
+                .start(5);
+
+        passes(scenario, Checker.READ_YOUR_WRITES);
     }
 }

@@ -44,7 +44,7 @@ record ClusterManagerStatusCollector(
                 return true;
             }
         }
-        return maps.hasUnansweredMember();
+        return maps.awaitsFirstKeys();
     }
 
     @Override

@@ -189,28 +189,35 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         return new ServingMembers(peers().map(member -> {
                     ServingMembers.Peer peer = ServingMembers.Peer.of(member, nowNanos);
                     Long since = noticedAtMillis.get(member.identity());
-                    if (since == null && isUnanswered(member.identity())) {
-                        return peer.unansweredFor(TimeUnit.NANOSECONDS.toMillis(nowNanos - member.listedAtNanos()));
+                    if (since != null && !Patience.isStopping(member)) {
+                        peer = peer.joiningFor(nowMillis - since);
                     }
-                    return since == null || Patience.isStopping(member) ? peer : peer.joiningFor(nowMillis - since);
+                    return lacksFirstKeys(member.identity())
+                            ? peer.unansweredFor(TimeUnit.NANOSECONDS.toMillis(nowNanos - member.listedAtNanos()))
+                            : peer;
                 })
                 .toList());
     }
 
-    private boolean isUnanswered(NodeIdentity member) {
-        return NodeInternals.of(node).isUnanswered(member);
+    /** {@return whether keys of a new member are missing, and may show a cluster manager} */
+    private boolean lacksFirstKeys(NodeIdentity identity) {
+        NodeInternals internals = NodeInternals.of(node);
+        Member partial = internals.isInTransit(identity) ? members.find(identity) : null;
+        return partial == null
+                ? internals.isUnanswered(identity)
+                : peer(partial).mayReplicate();
     }
 
     /** {@return whether a live member may be lagging although no event has announced it} */
-    public boolean hasUnansweredMember() {
-        return peers().anyMatch(member -> member.isLive() && isUnanswered(member.identity()));
+    public boolean awaitsFirstKeys() {
+        return peers().anyMatch(member -> member.isLive() && lacksFirstKeys(member.identity()));
     }
 
     /** {@return the members that may be serving without the completed writes of this one, or its older entries} */
     public Set<NodeIdentity> laggingMembers() {
         Set<NodeIdentity> lagging = new HashSet<>(serving().live());
         // Release 0.2 confirms each write through the fallback.
-        lagging.removeIf(member -> !noticedAtMillis.containsKey(member) && !isUnanswered(member));
+        lagging.removeIf(member -> !noticedAtMillis.containsKey(member) && !lacksFirstKeys(member));
         replica.status().trackedPeers().forEach(lagging::remove);
         lagging.addAll(replica.status().laggingPeers());
         lagging.removeIf(backfills::isConfirmedBy);

@@ -31,9 +31,9 @@ public record ServingMembers(List<Peer> others) {
 
     /** How far a member's cluster manager is known to have come. */
     public enum Stage {
-        /** It has none, or its keys are on their way. */
+        /** It has none, or nothing shows that further keys are on their way. */
         UNKNOWN,
-        /** It may have one: none of its keys has arrived, and it has never responded to a request for them. */
+        /** It may have one: the requests for its first keys have not been answered in full. */
         UNANSWERED,
         JOINING,
         READY
@@ -90,9 +90,9 @@ public record ServingMembers(List<Peer> others) {
                     identity, isLite, stage == Stage.READY ? stage : Stage.JOINING, contact, contactMillis, millis);
         }
 
-        /** Adds that the requests for the member's keys have gone unanswered since it was listed, some time ago. */
+        /** Adds that the requests for the member's keys have not been answered in full since it was listed, some time ago. */
         public Peer unansweredFor(long millis) {
-            return new Peer(identity, isLite, Stage.UNANSWERED, contact, contactMillis, millis);
+            return new Peer(identity, isLite, hasManager() ? stage : Stage.UNANSWERED, contact, contactMillis, millis);
         }
 
         private boolean hasManager() {

@@ -92,6 +92,11 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
         return member.announced(ENDPOINT).isPresent();
     }
 
+    /** {@return whether a member whose keys are still arriving may replicate the maps} The capabilities of a plain node rule that out. */
+    public boolean mayReplicate() {
+        return replicates() || supportsSyncRequests() || !member.announces(Capabilities.KEY.name());
+    }
+
     /** {@return the member's peer port; not above 0 if it has none} */
     public int port() {
         return member.announced(ENDPOINT).map(Endpoint::port).orElse(NO_ENDPOINT);
