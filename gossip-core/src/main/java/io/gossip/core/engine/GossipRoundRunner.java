@@ -319,12 +319,16 @@ final class GossipRoundRunner {
 
     /**
      * While no seed node is live, one that restarts cannot find the cluster, and the cluster must find it. The random choice
-     * of one dead member takes the longer for that, the more members have left.
+     * of one dead member takes the longer for that, the more members have left. A member that is alone has lost all seed nodes, and the
+     * random choice of one can miss the only one that runs for many rounds.
      */
     private void contactLostSeeds(Peers peers, PeerSelection targets, long nowNanos) {
-        int count = Math.min(lostSeeds.size(), members.config().fanout());
+        boolean isAlone =
+                members.config().quickStart() && !isQuick() && peers.live().isEmpty();
+        List<GossipAddress> lost = isAlone ? peers.seeds() : lostSeeds;
+        int count = Math.min(lost.size(), members.config().fanout());
         for (int i = 0; i < count; i++) {
-            GossipAddress seed = lostSeeds.get((int) ((counters.rounds * count + i) % lostSeeds.size()));
+            GossipAddress seed = lost.get((int) ((counters.rounds * count + i) % lost.size()));
             boolean isContacted = Objects.equals(seed, targets.seed())
                     || Objects.equals(seed, targets.dead())
                     || targets.live().contains(seed);

@@ -95,6 +95,20 @@ class DeafMemberTest {
     }
 
     @Test
+    void memberThatHasWaitedAloneSoonFindsAnyOneOfItsSeeds() {
+        for (int port = 1; port <= 6; port++) {
+            VirtualCluster trial = new VirtualCluster(port);
+            VirtualCluster.Node alone = trial.start("alone", 1, 9, Map.of(), b -> b.quickStart(true), 1, 2, 3, 4, 5, 6);
+            trial.run(rounds(30));
+
+            VirtualCluster.Node seed = trial.start("seed", port);
+            trial.run(rounds(3));
+
+            assertThat(alone.events).contains(new ClusterEvent.MemberJoined(seed.identity()));
+        }
+    }
+
+    @Test
     void memberThatHasWaitedAloneIsLiveAsSoonAsItsSeedStarts() {
         VirtualCluster.Node b = start("b", 2, ProtocolChoice.V2);
         cluster.run(rounds(600));
