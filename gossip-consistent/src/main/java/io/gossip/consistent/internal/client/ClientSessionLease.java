@@ -139,7 +139,9 @@ public final class ClientSessionLease {
                 long nowNanos = readClocks();
                 ticks = suspicionNanos == firstSuspicionNanos ? ticks + 1 : 0;
                 suspicionNanos = firstSuspicionNanos;
-                return monotonicMillis(nowNanos) - (isInGrace() && ticks < CONFIRMATION_TICKS ? 0 : suspendedMillis);
+                // A stalled member gets no confirmation, and with the full grace a late timer would exceed the second.
+                long limit = ticksSinceFirstSuspicion == 0 ? CONFIRMATION_TICKS - 1 : CONFIRMATION_TICKS;
+                return monotonicMillis(nowNanos) - (isInGrace() && ticks < limit ? 0 : suspendedMillis);
             }
         }
     }

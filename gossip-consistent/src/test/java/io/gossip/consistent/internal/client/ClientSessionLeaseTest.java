@@ -34,6 +34,17 @@ class ClientSessionLeaseTest {
     }
 
     @Test
+    void theHolderAtAStalledMemberLosesItsLocksWithinNineTicksOfASuspend() {
+        ClientSessionLease.Countdown holder = lease.new Countdown();
+        world.setClockOffset(machine, LEASE_MILLIS);
+
+        for (int tick = 1; tick <= 9; tick++) {
+            world.run(RaftMemberSettings.TICK_MILLIS);
+            assertThat(holder.tick() > 0).isEqualTo(tick < 9);
+        }
+    }
+
+    @Test
     void aRunningLeaseIsShortenedWhenTheOldVersionCouldLead() {
         assertThat(lease.remainingMillis()).isGreaterThan(RaftMemberSettings.LEGACY_LEASE_MILLIS);
         lease.setLimited(true);
