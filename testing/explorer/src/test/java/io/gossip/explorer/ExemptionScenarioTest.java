@@ -109,6 +109,43 @@ class ExemptionScenarioTest {
         passes(scenario, Checker.EVENT_BUS);
     }
 
+    /** A known limit of suspended machines. The rule deducts a suspend from a timeout, but not from the wait before it. */
+    @Test
+    void aSuspendProlongsTheWaitForTheFirstBootstrap() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.NAME)
+                .with(Trait.NEW_DEFAULTS)
+                .start(1)
+                .awaitReady(1)
+                .sleep(5_000)
+                .suspend(1, 30_000)
+                .sleep(160_000);
+
+        assertThat(violates(scenario, Checker.LATENCY).violated()).containsOnly(Checker.LATENCY);
+    }
+
+    /** A known limit of the bootstrap. The rule asks for a copy of the first group, which has never had an entry. */
+    @Test
+    void aPairWhoseBootstrapWasInterruptedReplacesItsFirstGroupAtOnce() {
+        Scenario scenario = Scenario.of(1700183, 2, Seeds.FIRST)
+                .with(Trait.LATE_SPARES)
+                .with(Trait.FULL_WORKLOAD)
+                .delay(2, 74, 9_490)
+                .startAll()
+                .start(903)
+                .sleep(1_949)
+                .isolate(1, 27_755)
+                .sleep(1_076)
+                .stop(2)
+                .awaitEnd(2);
+
+        Outcome outcome = violates(scenario, Checker.SUCCESSION);
+
+        assertThat(outcome.violated()).containsOnly(Checker.SUCCESSION);
+        assertThat(List.copyOf(outcome.history().groups.values()).get(0).voters.values())
+                .isNotEmpty()
+                .allMatch(voters -> voters.leader() == null);
+    }
+
     @Test
     void votersAtNewAddressesResumeWhenTheSeedNameIsUpdated() {
         assertResumesByItself(durable(Seeds.NAME)

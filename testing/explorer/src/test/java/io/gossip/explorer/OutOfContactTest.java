@@ -20,6 +20,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.ext.web.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -109,6 +110,50 @@ class OutOfContactTest {
 
             assertThat(simulation.runUntil(read::succeeded, ofMillis(limitMillis)))
                     .isTrue();
+        });
+    }
+
+    /** A known limit: the only seed node cannot tell a restart from a first start. */
+    @Test
+    void aClearAtASeedNodeThatHasNotBeenFoundYetLeavesTheEntriesOfOthers() {
+        Simulation.run(1, simulation -> {
+            GossipNodeOptions options = new GossipNodeOptions();
+            Member former = cluster(simulation, 2, options).get(0);
+            former.stop();
+            simulation.sleep(ofMillis(5_500));
+            Member seed = former.host().start(options);
+            simulation.await(seed.ready());
+            assertThat(seed.manager().getNodes()).hasSize(1);
+
+            simulation.await(call(seed, AsyncMap::clear));
+            simulation.sleep(ofSeconds(5));
+
+            Future<String> read = call(seed, map -> map.get("session"));
+            assertThat(simulation.await(read)).isEqualTo("old");
+        });
+    }
+
+    /** A known limit: a third member that reaches both does not report their conflict. */
+    @Test
+    void ofTwoMembersWithoutAConnectionTheLaterChangeOfAnAttributeWins() {
+        Shop.run(Shop.Kind.EVENTUAL, shop -> {
+            String id = shop.logIn(Shop.HOUR);
+            Session earlier = shop.load(0, id).put("user", "earlier");
+            Session later = shop.load(1, id).put("user", "later");
+            shop.simulation
+                    .network()
+                    .partition(
+                            List.of(shop.member(0).host()),
+                            List.of(shop.member(2).host()))
+                    .endAfter(ofSeconds(3));
+
+            Future<Void> first = shop.flush(0, earlier);
+            shop.sleep(10);
+            shop.simulation.await(Future.all(first, shop.flush(1, later)));
+            assertReportsAsLagging(shop.member(1), shop.member(0));
+            shop.sleep(10_000);
+
+            assertThat(shop.copies(id)).extracting(copy -> copy.get("user")).containsExactly("later", "later", "later");
         });
     }
 
