@@ -27,7 +27,7 @@ spec:
                 - sh
                 - -ec
                 - |
-                  gossip group backup --url http://shop-admin:7380 --token-file /run/secrets/shop/write-token --output /backups
+                  gossip group backup --url http://shop-admin:7380 --token-file /run/secrets/shop/write-token --output /backups/
                   find /backups -maxdepth 1 -name 'backup-*' -mtime +14 -delete
               resources:
                 requests: {cpu: 100m, memory: 256Mi}
