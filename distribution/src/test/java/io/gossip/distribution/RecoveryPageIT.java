@@ -204,6 +204,17 @@ class RecoveryPageIT {
         List<Member> crashed = IntStream.of(members).mapToObj(running::remove).toList();
         result(Future.all(crashed.stream().map(member -> member.node.abort()).toList()));
         crashed.forEach(member -> result(member.vertx.close()));
+        running.values().forEach(survivor -> awaitDeaths(survivor.node, crashed));
+    }
+
+    /** The life line leaves a crash with doubtful evidence, such as a reset, to the failure detector. */
+    private static void awaitDeaths(GossipNode survivor, List<Member> crashed) {
+        result(survivor.reconfigure(survivor.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
+        for (Member member : crashed) {
+            Waiting.untilPasses(
+                    TIMEOUT, () -> assertThat(result(survivor.liveNodes())).doesNotContain(member.node.self()));
+        }
+        result(survivor.reconfigure(survivor.options().setPhiThreshold(1_000)));
     }
 
     private void loseWithDisk(int... members) {
