@@ -6,7 +6,7 @@
 
   <groupId>io.gossip</groupId>
   <artifactId>gossip-parent</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>gossip</name>
@@ -65,7 +65,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same sources give the same jar bytes. Raise it with each release. -->
-    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Libraries -->
     <aircompressor.version>2.0.3</aircompressor.version> <!-- aircompressor-v3 needs JDK 22 -->
@@ -1030,7 +1030,7 @@
     <profile>
       <id>api-check</id>
       <properties>
-        <gossip.baseline.version>0.5.0</gossip.baseline.version>
+        <gossip.baseline.version>0.6.0</gossip.baseline.version>
         <gossip.baseline>${maven.multiModuleProjectDirectory}/target/baseline</gossip.baseline>
       </properties>
       <build>

@@ -205,7 +205,7 @@ public class GossipNodeOptions {
      * What a version selects never changes after its release. A change needs a restart, and a cluster can make it in a
      * rolling update.
      *
-     * @param value {@code "0.6"}, or null (the default) for the original default of every option
+     * @param value {@code "0.7"}, {@code "0.6"}, or null (the default) for the original default of every option
      * @return these options
      */
     public GossipNodeOptions setDefaults(@Nullable String value) {

@@ -94,7 +94,7 @@ public final class NodeOptionTable {
                             + "over zones.")
             .fixed();
 
-    static final Option<String> DEFAULTS = OPTIONS.define(IDENTITY, "defaults", new VersionType(List.of("0.6")))
+    static final Option<String> DEFAULTS = OPTIONS.define(IDENTITY, "defaults", new VersionType(List.of("0.6", "0.7")))
             .defaultText("none; every key has its original default")
             .description("The version of the recommended defaults. A key that is set overrides them.")
             .guidance("Set it in every new cluster. A running cluster can adopt it in a rolling update.")
@@ -420,7 +420,7 @@ public final class NodeOptionTable {
             .defaultValue(0L)
             .computedDefaultSince("0.6", NodeOptionTable::recommendedPauseMillis)
             .defaultText(
-                    "0; with defaults=0.6, four times silence-timeout (16s), unless phi-threshold or detector is changed")
+                    "0; from defaults=0.6 on, four times silence-timeout (16s), unless phi-threshold or detector is changed")
             .description(
                     "The time for which a silent member counts as paused instead of dead, while its machine still accepts "
                             + "connections. 0 leaves the decision to missing heartbeats.")
@@ -434,7 +434,7 @@ public final class NodeOptionTable {
             .scopes(CLUSTER_MANAGER)
             .defaultValue(0L)
             .defaultSince("0.6", 60_000L)
-            .defaultText("0; with defaults=0.6, 1m")
+            .defaultText("0; from defaults=0.6 on, 1m")
             .description(
                     "The time for which a silent member stays in getNodes() after it was declared dead, before nodeLeft is called.")
             .guidance("A leave, a confirmed crash and a restart are reported at once, and routing never waits."
@@ -497,7 +497,7 @@ public final class NodeOptionTable {
             .scopes(CLUSTER_MANAGER)
             .defaultValue(false)
             .defaultSince("0.6", true)
-            .defaultText("false; with defaults=0.6, true")
+            .defaultText("false; from defaults=0.6 on, true")
             .description(
                     "Whether this member hands over its Raft vote and its map entries when the JVM exits, as on SIGTERM.")
             .guidance(
@@ -580,7 +580,7 @@ public final class NodeOptionTable {
             .scopes(VERTICLE, CLUSTER_MANAGER)
             .defaultValue(0L)
             .defaultSince("0.6", 120_000L)
-            .defaultText("0; with defaults=0.6, 2m")
+            .defaultText("0; from defaults=0.6 on, 2m")
             .description(
                     "The time after a member's start for which operations on consistent maps and counters wait for the "
                             + "first Raft bootstrap.")
@@ -644,7 +644,7 @@ public final class NodeOptionTable {
             .scopes(VERTICLE, CLUSTER_MANAGER)
             .defaultValue(false)
             .defaultSince("0.6", true)
-            .defaultText("false; with defaults=0.6, true")
+            .defaultText("false; from defaults=0.6 on, true")
             .description(
                     "Whether a durable voter that stops keeps its vote and its log, unless a durable member replaces it.")
             .guidance(

@@ -34,6 +34,19 @@ class DefaultsTest {
     }
 
     @Test
+    void version07AddsExactlyTheseValues() {
+        GossipNodeOptions earlier = recommended();
+        GossipNodeOptions options = new GossipNodeOptions().setDefaults("0.7");
+
+        assertThat(NodeOptionTable.OPTIONS.options())
+                .filteredOn(option -> !Objects.equals(options.values.find(option), earlier.values.find(option)))
+                .map(option -> NodeOptionTable.OPTIONS.setting(option) + "=" + options.values.find(option))
+                .containsExactlyInAnyOrderElementsOf("""
+                        defaults=0.7
+                        """.lines().toList());
+    }
+
+    @Test
     void aSettingOverridesTheDefaultsInAnyOrder() {
         GossipNodeOptions before =
                 new GossipNodeOptions().setPauseTimeout(Duration.ZERO).setDefaults("0.6");
@@ -67,6 +80,6 @@ class DefaultsTest {
 
     @Test
     void rejectsAnUnknownVersion() {
-        assertThatThrownBy(() -> recommended().setDefaults("0.7")).hasMessage("defaults must be 0.6, was '0.7'");
+        assertThatThrownBy(() -> recommended().setDefaults("0.8")).hasMessage("defaults must be 0.6 or 0.7, was '0.8'");
     }
 }

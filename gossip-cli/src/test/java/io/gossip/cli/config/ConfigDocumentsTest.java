@@ -119,7 +119,7 @@ final class ConfigDocumentsTest {
                 "data-dir: ''",
                 "health-needs-token: 'true'",
                 "protocol: v9",
-                "defaults: 0.7",
+                "defaults: 0.8",
                 "set: [a]",
                 "set: {a: {b: c}}",
                 "reply-limit: 1.5",
