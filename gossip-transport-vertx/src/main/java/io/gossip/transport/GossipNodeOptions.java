@@ -1105,6 +1105,24 @@ public class GossipNodeOptions {
         return setMillis(BOOTSTRAP_TIMEOUT, value);
     }
 
+    /** {@return how long operations on maps and counters wait during a pause or a network outage, or 0 for 5 seconds} */
+    public Duration getOperationTimeout() {
+        return Duration.ofMillis(values.get(OPERATION_TIMEOUT));
+    }
+
+    /**
+     * Sets how long operations on maps and counters wait during a pause or a network outage. With 0, they fail after 5 seconds,
+     * which is also the shortest wait. Any other value also lets Raft elections adapt to slow members. A member that holds a
+     * lock or runs a singleton waits only while its lease lasts. A change needs a restart.
+     *
+     * @param value 0 (the default) to 1 hour; {@code operationTimeoutMillis} in JSON. The {@linkplain #setDefaults defaults} 0.7
+     *     select 1 minute.
+     * @return these options
+     */
+    public GossipNodeOptions setOperationTimeout(Duration value) {
+        return setMillis(OPERATION_TIMEOUT, value);
+    }
+
     /** {@return how long after the start operations wait for the first bootstrap of the Raft group} */
     public Duration getBootstrapWait() {
         return Duration.ofMillis(values.get(BOOTSTRAP_WAIT));

@@ -575,6 +575,17 @@ public final class NodeOptionTable {
                             + "but then a seed address that stays silent blocks the bootstrap.")
             .fixed();
 
+    static final Option<Long> OPERATION_TIMEOUT = OPTIONS.define(
+                    CONSISTENT_DATA, "operationTimeoutMillis", Form.millis(0, HOUR))
+            .scopes(VERTICLE, CLUSTER_MANAGER)
+            .defaultValue(0L)
+            .defaultSince("0.7", 60_000L)
+            .defaultText("0; from defaults=0.7 on, 1m")
+            .description("The time for which operations on maps and counters wait during a pause or a network outage.")
+            .guidance("With 0, they fail after 5 s, which is also the shortest wait. Any other value also lets Raft "
+                    + "elections adapt to slow members. Leases and the timeouts of lock requests are not extended.")
+            .fixed();
+
     static final Option<Long> BOOTSTRAP_WAIT = OPTIONS.define(
                     CONSISTENT_DATA, "bootstrapWaitMillis", Form.millis(0, 24 * HOUR))
             .scopes(VERTICLE, CLUSTER_MANAGER)

@@ -87,6 +87,7 @@ class GossipNodeOptionsTest {
             .put("exitHandover", true)
             .put("keepVote", true)
             .put("bootstrapWaitMillis", 31_000L)
+            .put("operationTimeoutMillis", 32_000L)
             .put("existingGroup", true)
             .put("liteMember", true)
             .put("quorumRecovery", "available")
