@@ -9,6 +9,7 @@ import io.gossip.common.internal.status.LockHealth;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.common.status.ConsistentDirectory;
+import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.node.Backups;
@@ -41,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +63,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Retries are deduplicated, so an operation that succeeds was applied exactly once. An operation that fails with
  * {@link OverloadedException} or {@link StateLimitException} was not applied. Without a quorum, an operation fails
- * after 5 s with a plain {@link IllegalStateException}, and its outcome is unknown.
+ * after 5 s with a plain {@link IllegalStateException}, and its outcome is unknown. With
+ * {@link GossipNodeOptions#setOperationTimeout}, it waits longer.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -96,6 +99,7 @@ public final class ConsistentData implements GroupPart {
     private final RaftDirectory directory;
     private final Backups backups;
     private final Duration singletonMaxBlockedTime;
+    private final boolean hasOperationTimeout;
 
     private ConsistentData(GossipNode node, RaftMemberSettings settings, GossipRaftMemberEnvironment environment) {
         CallerContextDispatcher callbacks = NodeInternals.of(node).callbacks();
@@ -103,6 +107,7 @@ public final class ConsistentData implements GroupPart {
         this.singletons = new SingletonGossipAdapter(node, environment);
         this.singletonDirectory = new SingletonDirectory(node);
         this.singletonMaxBlockedTime = node.options().getSingletonMaxBlockedTime();
+        this.hasOperationTimeout = !node.options().getOperationTimeout().isZero();
         this.settings = settings;
         this.environment = environment;
         this.operations = new BoundedOperationDispatcher(environment.context(), callbacks);
@@ -345,18 +350,40 @@ public final class ConsistentData implements GroupPart {
     }
 
     <R extends StateMachineResponse, T> Future<T> submit(StateMachineOperation<R> command, Function<R, T> reader) {
+        return submit(command, reader, mayCallerWait());
+    }
+
+    /** Submits an operation to which {@code operation-timeout} does not apply. */
+    <R extends StateMachineResponse, T> Future<T> submitBriefly(
+            StateMachineOperation<R> command, Function<R, T> reader) {
+        return submit(command, reader, false);
+    }
+
+    /** {@return a test of whether the time of one brief operation has passed since now} It needs {@code operation-timeout}. */
+    BooleanSupplier briefDeadline() {
+        long startNanos = environment.nanoTime();
+        return () -> hasOperationTimeout && environment.nanoTime() - startNanos >= RaftGroupClient.TIMEOUT_NANOS;
+    }
+
+    private boolean mayCallerWait() {
+        return hasOperationTimeout && !locks.isCallerFormerSingleton();
+    }
+
+    private <R extends StateMachineResponse, T> Future<T> submit(
+            StateMachineOperation<R> command, Function<R, T> reader, boolean mayWait) {
         return command.length() > MAX_CHARACTERS
                 ? Future.failedFuture(
                         new IllegalArgumentException("The operation is too large: its name, key and values have "
                                 + command.length() + " characters when serialized, and the limit is " + MAX_CHARACTERS
                                 + " characters together. Store a smaller value, or split it over several keys"))
                 : operations
-                        .submit(command.length(), () -> member.call(command))
+                        .submit(command.length(), () -> member.call(command, mayWait))
                         .map(reader);
     }
 
     Future<Map<String, String>> entries(String map, boolean isKeysOnly) {
-        return operations.submit(map.length(), () -> member.entries(map, isKeysOnly));
+        boolean mayWait = mayCallerWait();
+        return operations.submit(map.length(), () -> member.entries(map, isKeysOnly, mayWait));
     }
 
     private static String requireValidName(String name) {

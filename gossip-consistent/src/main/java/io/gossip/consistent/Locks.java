@@ -52,6 +52,14 @@ final class Locks {
                 .request(() -> environment.member().acquire(name, timeoutMillis));
     }
 
+    /** {@return whether the caller runs on a context of a singleton's instance that is stopping or has stopped} */
+    boolean isCallerFormerSingleton() {
+        Context context = Vertx.currentContext();
+        LockOwner owner = context == null ? null : context.get(this);
+        Singleton singleton = owner == null ? null : owner.singleton();
+        return singleton != null && singleton.isStopping().getAsBoolean();
+    }
+
     private @Nullable LockOwner caller() {
         Context context = Vertx.currentContext();
         return context == null || context.deploymentID() == null ? null : ownerOf(context);

@@ -4,7 +4,8 @@ package io.gossip.consistent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failure of an operation on consistent data that was rejected because too many others were waiting. The operation was not
+ * The failure of an operation on consistent data that was rejected because too many others were waiting, or that timed out
+ * because this member was paused. The message says which. The operation was not
  * applied, so it is safe to retry after a delay. The exception has no stack trace.
  */
 public final class OverloadedException extends IllegalStateException {

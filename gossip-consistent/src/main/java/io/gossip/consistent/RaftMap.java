@@ -17,6 +17,7 @@ import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A linearizable map in the Raft group. Keys and values are replicated in the text form. */
@@ -57,7 +58,7 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implement
 
     @Override
     public Future<byte @Nullable []> getBytes(String key) {
-        return getEncoded(key).<byte @Nullable []>map(RaftMap::binary);
+        return data.submitBriefly(new Get(name, key), MapValue::value).<byte @Nullable []>map(RaftMap::binary);
     }
 
     @Override
@@ -77,13 +78,19 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implement
                 expected == null ? null : MapKeyValueSerializer.toText(expected),
                 text,
                 ttlMillis);
-        return data.submit(command, response -> response)
+        return data.submitBriefly(command, response -> response)
                 .<byte @Nullable []>map(response -> response.isApplied() ? expected : binary(response.previous()));
     }
 
     @Override
     public Future<byte @Nullable []> removeBytes(String key) {
-        return removeEncoded(key).<byte @Nullable []>map(RaftMap::binary);
+        return data.submitBriefly(new Put(Condition.ALWAYS, name, key, null, null, NO_EXPIRY), PutResult::previous)
+                .<byte @Nullable []>map(RaftMap::binary);
+    }
+
+    @Override
+    public BooleanSupplier deadline() {
+        return data.briefDeadline();
     }
 
     private static byte @Nullable [] binary(@Nullable String text) {

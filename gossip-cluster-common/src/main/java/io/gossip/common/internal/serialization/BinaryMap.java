@@ -2,9 +2,13 @@
 package io.gossip.common.internal.serialization;
 
 import io.vertx.core.Future;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Linearizable access to the values of a map in their {@linkplain MapKeyValueSerializer binary form}. Null means absent. */
+/**
+ * Linearizable access to the values of a map in their {@linkplain MapKeyValueSerializer binary form}. Null means absent.
+ * It serves web sessions, whose requests must not pile up, so {@code operation-timeout} does not prolong its operations.
+ */
 public interface BinaryMap {
     /** {@return the value of a serialized key} */
     Future<byte @Nullable []> getBytes(String key);
@@ -14,4 +18,7 @@ public interface BinaryMap {
 
     /** Removes a value, and returns it. */
     Future<byte @Nullable []> removeBytes(String key);
+
+    /** {@return a test of whether an update that begins now has used up its time, and must start no further attempt} */
+    BooleanSupplier deadline();
 }

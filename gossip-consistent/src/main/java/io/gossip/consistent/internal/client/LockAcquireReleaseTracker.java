@@ -38,9 +38,12 @@ public final class LockAcquireReleaseTracker {
 
     /**
      * The time that the group gets to report whether a lock is free, so that a free lock is granted however short the
-     * timeout is.
+     * timeout is. It only ever adds to the caller's timeout.
      */
     private static final long FIRST_RESPONSE_MILLIS = 2_000;
+
+    /** An application need not release a lost lock. Work that outlasts the loss by this much is unprotected, whether it waits or not. */
+    private static final long LOST_IN_USE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private static final int TICKS_BETWEEN_POLLS = 10;
 
@@ -52,6 +55,9 @@ public final class LockAcquireReleaseTracker {
 
     /** Waiting requests that were granted while too little of the lease was left to hand them to the application. */
     private final Set<LockRequest> deferred = new LinkedHashSet<>();
+
+    /** The lost locks that the application has not released, each with the time of the loss. */
+    private final Map<LockRequest, Long> lostInUse = new LinkedHashMap<>();
 
     private long waitingCharacters;
     private long nextRequestId = 1;
@@ -69,6 +75,7 @@ public final class LockAcquireReleaseTracker {
     private final class LockRequest implements HeldLock {
         final String lock;
         final long number = nextRequestId++;
+        final long startNanos = environment.nanoTime();
         final CompletableFuture<HeldLock> result = new CompletableFuture<>();
         final CompletableFuture<Void> lost = new CompletableFuture<>();
 
@@ -146,7 +153,7 @@ public final class LockAcquireReleaseTracker {
                         + " Locks are not reentrant, so also check that this member has released it"));
                 return;
             }
-            IllegalStateException cause = client.timeoutFailure(true);
+            IllegalStateException cause = client.timeoutFailure(true, startNanos);
             giveUp(
                     cause instanceof RejectedOperationException
                             ? cause
@@ -194,6 +201,15 @@ public final class LockAcquireReleaseTracker {
 
         @Override
         public void release() {
+            // A singleton stops before its lease ends.
+            if (isWatched && held.contains(this) && !(client.isResponsive() && lease.isFresh())) {
+                client.lockLost();
+            }
+            lostInUse.remove(this);
+            releaseInGroup();
+        }
+
+        private void releaseInGroup() {
             if (isReleased) {
                 return;
             }
@@ -225,9 +241,18 @@ public final class LockAcquireReleaseTracker {
 
         @Override
         public void expire() {
-            if (lost.complete(null)) {
-                environment.setTimer(Math.max(1, lease.releaseDelayMillis()), this::release);
+            if (lose()) {
+                environment.setTimer(Math.max(1, lease.releaseDelayMillis()), this::releaseInGroup);
             }
+        }
+
+        /** {@return whether the loss is new} */
+        boolean lose() {
+            if (!lost.isDone() && !isReleased) {
+                lostInUse.put(this, environment.nanoTime());
+                client.lockLost();
+            }
+            return lost.complete(null);
         }
     }
 
@@ -277,6 +302,17 @@ public final class LockAcquireReleaseTracker {
         return held.stream().anyMatch(request -> request.isWatched);
     }
 
+    /**
+     * {@return how long an operation that begins now may wait} Any operation may be the work of any holder. That work can outlast the
+     * release of a lost lock, so a loss counts for the rest of the outage.
+     */
+    public WaitLimit waitLimit() {
+        if (!lostInUse.isEmpty() || client.isCutOffSinceLoss()) {
+            return WaitLimit.BRIEF;
+        }
+        return held.isEmpty() ? WaitLimit.FULL : WaitLimit.LEASE;
+    }
+
     /** {@return whether this member neither holds a lock nor waits for one} */
     public boolean isIdle() {
         return held.isEmpty() && waiting.isEmpty();
@@ -290,6 +326,7 @@ public final class LockAcquireReleaseTracker {
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}. */
     public void tick() {
         checkLease();
+        lostInUse.values().removeIf(lostNanos -> environment.nanoTime() - lostNanos >= LOST_IN_USE_NANOS);
         String leader = client.leader();
         if (++ticks % TICKS_BETWEEN_POLLS == 0
                 && openPolls == 0
@@ -346,6 +383,6 @@ public final class LockAcquireReleaseTracker {
     private void loseHeldLocks() {
         List<LockRequest> requests = List.copyOf(held);
         held.clear();
-        requests.forEach(request -> request.lost.complete(null));
+        requests.forEach(LockRequest::lose);
     }
 }

@@ -21,6 +21,7 @@ import io.gossip.consistent.internal.state.StateMachineResponse.AcquireResult;
 import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
 import io.gossip.consistent.internal.state.StateMachineResponse.StateFull;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -43,6 +45,10 @@ import org.jspecify.annotations.Nullable;
  * changes, when the leader asks for it, and after an exponential back-off, because the peer channel does not report a
  * lost connection.
  *
+ * <p>A write with {@link WaitLimit#FULL} that is in flight when its session expires becomes an <i>orphan</i>. It is repeated in that
+ * session until the leader reports its original response, or proves that it was never applied. Only with that proof does it move to
+ * the next session; any other answer fails it. The queue waits for all orphans, which keeps the writes in order.
+ *
  * <p>A failure is a {@link RejectedOperationException} only if every attempt is known to have had no effect.
  *
  * <p><b>Threads:</b> not thread-safe. The leader may be this member, so a response can arrive during {@code send}.
@@ -50,11 +56,14 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome is handled in the callback
 public final class RaftGroupClient {
     public static final long NO_TIMEOUT = Long.MAX_VALUE;
+
+    /** The time that every call gets. Operations get more by their {@link WaitLimit}, and the member repeats its own calls. */
     public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     public static final int WINDOW_CALLS = 512;
     private static final long WINDOW_CHARACTERS = 2_000_000;
 
-    /** A leader that responds to nothing for this long may be gone. */
+    /** A leader that responds to nothing for this long may be gone. That fails no call, and any response ends the suspicion. */
     private static final long SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long FIRST_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -66,7 +75,7 @@ public final class RaftGroupClient {
     /** The replicas keep each response, including the previous value, until a later write of the session settles it. */
     private static final long MAX_UNSETTLED_CHARACTERS = 100_000;
 
-    /** Renewing a session for this long costs much more than ending it and opening another. */
+    /** Renewing a session for this long costs much more than ending it and opening another. No call is unfinished then. */
     private static final long UNUSED_SESSION_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final StateMachineOperation<?> NO_OP = new Release("", 0);
@@ -79,6 +88,13 @@ public final class RaftGroupClient {
         private StateMachineOperation<R> command;
         private long startNanos;
         private boolean isWindowed;
+        private WaitLimit limit = WaitLimit.BRIEF;
+
+        /** The start of {@code operation-timeout}, which includes the time in the queue. */
+        private long queuedNanos;
+
+        /** Whether the leader has proved that its session ended without applying it. */
+        private boolean isNeverApplied;
 
         /** The request number, or 0 while the call is queued. */
         private long number;
@@ -101,6 +117,7 @@ public final class RaftGroupClient {
             this.command = command;
             this.timeoutNanos = timeoutNanos;
             this.startNanos = nowNanos;
+            this.queuedNanos = nowNanos;
         }
 
         /** {@return the session in which it was sent, or 0 before that} */
@@ -115,6 +132,19 @@ public final class RaftGroupClient {
         /** Replaces the command, which is only allowed while the call is queued. */
         void replace(StateMachineOperation<R> replacement) {
             command = replacement;
+        }
+
+        private void becomeUnsent() {
+            number = 0;
+            session = 0;
+            route = null;
+            openAttempts = 0;
+            backoffNanos = FIRST_BACKOFF_NANOS;
+            isNeverApplied = false;
+        }
+
+        private boolean hadNoEffect() {
+            return openAttempts == 0 || isNeverApplied || command.verb().isRead();
         }
 
         private boolean isOverdue(long nowNanos) {
@@ -132,6 +162,16 @@ public final class RaftGroupClient {
     private final Deque<Call<?>> queue = new ArrayDeque<>();
     /** By request number, in ascending order. */
     private final Map<Long, Call<?>> inFlight = new LinkedHashMap<>();
+
+    /** In the order of their numbers. They stay in flight, so the window bounds them. */
+    private final List<Call<?>> orphans = new ArrayList<>();
+
+    private final LastPause pause;
+    private long operationNanos;
+    private BooleanSupplier mustNotWait = () -> false;
+
+    /** The first request number after the loss of a lock, or 0 if the outage that caused the loss is over. */
+    private long numberAfterLoss;
 
     private int windowCalls;
     private long windowCharacters;
@@ -171,6 +211,13 @@ public final class RaftGroupClient {
         this.sessionListener = sessionListener;
         this.bootstrapStatus = bootstrapStatus;
         this.locator = new LeaderLocator(self, environment, this::probe);
+        this.pause = new LastPause(environment.nanoTime());
+    }
+
+    /** Sets {@code operation-timeout}. While {@code mustNotWait} holds, it applies to no operation, not even a waiting one. */
+    public void setOperationTimeout(long millis, BooleanSupplier mustNotWait) {
+        this.operationNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+        this.mustNotWait = mustNotWait;
     }
 
     /** Sends a request without effect, to which every member of the group responds. */
@@ -185,6 +232,9 @@ public final class RaftGroupClient {
         if (!group.equals(name)) {
             group = name;
             locator.reset();
+            // Another group cannot prove what became of a write.
+            allCalls(call -> call.session != 0).forEach(call -> call.limit = WaitLimit.BRIEF);
+            failOrphans();
             // In another group, the number may belong to the session of another member.
             allCalls(call -> call.command instanceof EndSession)
                     .forEach(call -> fail(call, new IllegalStateException(RaftFailureMessages.SESSION_ENDED)));
@@ -242,6 +292,22 @@ public final class RaftGroupClient {
         if (command instanceof Release) {
             call.session = session; // it means nothing in a later one
         }
+        return enqueue(call);
+    }
+
+    /** Queues an operation of the application. */
+    public <R extends StateMachineResponse> CompletableFuture<R> call(
+            StateMachineOperation<R> command, WaitLimit limit) {
+        return enqueue(newCall(command, limit)).response;
+    }
+
+    private <R extends StateMachineResponse> Call<R> newCall(StateMachineOperation<R> command, WaitLimit limit) {
+        Call<R> call = new Call<>(command, TIMEOUT_NANOS, environment.nanoTime());
+        call.limit = operationNanos == 0 ? WaitLimit.BRIEF : limit;
+        return call;
+    }
+
+    private <R extends StateMachineResponse> Call<R> enqueue(Call<R> call) {
         submittedNanos = call.startNanos;
         queue.add(call);
         fillWindow();
@@ -250,7 +316,12 @@ public final class RaftGroupClient {
 
     /** Sends a call ahead of the queue. Only for calls without a session, of which few exist at a time. */
     public <R extends StateMachineResponse> CompletableFuture<R> callUrgently(StateMachineOperation<R> command) {
-        Call<R> call = new Call<>(command, TIMEOUT_NANOS, environment.nanoTime());
+        return callUrgently(command, WaitLimit.BRIEF);
+    }
+
+    <R extends StateMachineResponse> CompletableFuture<R> callUrgently(
+            StateMachineOperation<R> command, WaitLimit limit) {
+        Call<R> call = newCall(command, limit);
         call.number = nextNumber++;
         inFlight.put(call.number, call);
         RaftMessageRoute route = locator.leader();
@@ -281,6 +352,9 @@ public final class RaftGroupClient {
 
     /** {@return whether the head of the queue was removed} */
     private boolean startNext() {
+        if (!orphans.isEmpty() && !requeueOrphans()) {
+            return false;
+        }
         Call<?> call = queue.peek();
         if (call == null || locator.leader() == null) {
             return false;
@@ -307,6 +381,29 @@ public final class RaftGroupClient {
         inFlight.put(call.number, call);
         send(call, route);
         return true;
+    }
+
+    /** {@return whether all orphans are settled} Those that were never applied then return to the head of the queue. */
+    private boolean requeueOrphans() {
+        if (!orphans.stream().allMatch(call -> call.isNeverApplied || call.response.isDone())) {
+            return false;
+        }
+        while (!orphans.isEmpty()) {
+            Call<?> call = orphans.remove(orphans.size() - 1);
+            if (!call.response.isDone()) {
+                remove(call);
+                call.becomeUnsent();
+                queue.addFirst(call);
+            }
+        }
+        return true;
+    }
+
+    private void failOrphans() {
+        List<Call<?>> calls = List.copyOf(orphans);
+        orphans.clear();
+        calls.forEach(this::remove);
+        calls.forEach(call -> fail(call, new IllegalStateException(RaftFailureMessages.SESSION_ENDED)));
     }
 
     private void send(Call<?> call, RaftMessageRoute route) {
@@ -391,7 +488,7 @@ public final class RaftGroupClient {
                     completed(call, from, response);
                 }
             }
-            case SESSION_ENDED -> endSession(call.session);
+            case SESSION_ENDED -> settleInEndedSession(call, from, response);
             case RETRY -> call.isDue |= isSentTo(call, from);
             case DECLINED -> {
                 call.openAttempts--;
@@ -408,6 +505,20 @@ public final class RaftGroupClient {
                     lockHeld(call, acquire);
                 }
             }
+        }
+    }
+
+    private void settleInEndedSession(Call<?> call, RaftMessageRoute from, @Nullable EncodedResponse outcome) {
+        sessionExpired(call.session);
+        if (!orphans.contains(call) || call.isNeverApplied) {
+            return;
+        }
+        if (outcome == null) {
+            fail(call, new IllegalStateException(RaftFailureMessages.SESSION_ENDED));
+        } else if (outcome.equals(EncodedResponse.NEVER_APPLIED)) {
+            call.isNeverApplied = true;
+        } else {
+            completed(call, from, outcome);
         }
     }
 
@@ -434,6 +545,9 @@ public final class RaftGroupClient {
             return;
         }
         silentMillis = 0;
+        if (call.number >= numberAfterLoss) {
+            numberAfterLoss = 0;
+        }
         if (call.command.verb().needsSession()) {
             unsettledCharacters += call.command.length() + encoded.length();
         }
@@ -465,7 +579,23 @@ public final class RaftGroupClient {
 
     /** Ends a session, unless another one has replaced it. Its calls in flight may or may not have been applied. */
     public void endSession(long ended) {
-        endSession(ended, RaftFailureMessages.SESSION_ENDED);
+        sessionExpired(ended);
+        failOrphans();
+    }
+
+    /** Like {@link #endSession(long)}, but goes on asking the group for the outcome of the writes that may wait. */
+    public void sessionExpired(long expired) {
+        endSession(expired, RaftFailureMessages.SESSION_ENDED);
+    }
+
+    /** Notes that this member has lost a lock, or has given it up for lack of contact. */
+    void lockLost() {
+        numberAfterLoss = nextNumber;
+    }
+
+    /** {@return whether this member has lost a lock, and is still trying to reach the group} */
+    boolean isCutOffSinceLoss() {
+        return numberAfterLoss != 0;
     }
 
     /**
@@ -515,12 +645,22 @@ public final class RaftGroupClient {
             return;
         }
         session = 0;
-        List<Call<?>> calls = allCalls(call -> call.session == ended);
-        queue.removeIf(call -> call.session == ended);
+        long nowNanos = environment.nanoTime();
+        orphans.addAll(allCalls(call -> call.session == ended && call.limit == WaitLimit.FULL));
+        // What only the lease has kept waiting must not reach the next session, which may open before the next tick.
+        Predicate<Call<?>> endsToo = call -> (call.session == ended && call.limit != WaitLimit.FULL)
+                || (call.limit == WaitLimit.LEASE && call.isOverdue(nowNanos));
+        List<Call<?>> calls = allCalls(endsToo);
+        queue.removeIf(endsToo);
+        endWaitsUnderLease();
         calls.forEach(this::remove);
         sessionListener.accept(ended);
         IllegalStateException failure = new IllegalStateException(reason);
         calls.forEach(call -> fail(call, failure));
+    }
+
+    private void endWaitsUnderLease() {
+        allCalls(call -> call.limit == WaitLimit.LEASE).forEach(call -> call.limit = WaitLimit.BRIEF);
     }
 
     private List<Call<?>> allCalls(Predicate<Call<?>> condition) {
@@ -530,8 +670,12 @@ public final class RaftGroupClient {
     }
 
     /** {@return the failure of an operation that has timed out} {@code isCertain} says that it had no effect. */
-    IllegalStateException timeoutFailure(boolean isCertain) {
+    IllegalStateException timeoutFailure(boolean isCertain, long startNanos) {
         if (isResponsive()) {
+            long pausedMillis = pause.millisSince(startNanos, environment.nanoTime());
+            if (pausedMillis > 0) {
+                return RaftFailureMessages.paused(pausedMillis, isCertain);
+            }
             return isCertain
                     ? RaftFailureMessages.overloaded(
                             "the Raft group is working, but had no capacity for this operation in time")
@@ -543,8 +687,14 @@ public final class RaftGroupClient {
 
     /** Must be called every {@link RaftMemberSettings#TICK_MILLIS}, with the running time since the last call. */
     public void tick(long elapsedMillis) {
-        silentMillis = hasCalls() || session != 0 ? silentMillis + elapsedMillis : 0;
+        boolean needsGroup = hasCalls() || session != 0;
+        silentMillis = needsGroup ? silentMillis + elapsedMillis : 0;
+        numberAfterLoss = needsGroup ? numberAfterLoss : 0;
         long nowNanos = environment.nanoTime();
+        pause.tick(nowNanos);
+        if (operationNanos != 0 && session != 0 && lease.remainingMillis() <= 0) {
+            endWaitsUnderLease();
+        }
         failOverdueCalls(nowNanos);
         for (Call<?> call : inFlight.values()) {
             long waitedNanos = call.isDue ? 0 : nowNanos - call.sentNanos;
@@ -571,18 +721,32 @@ public final class RaftGroupClient {
     /** Starts the timeouts of the queued calls again; {@return whether there are any that can time out} */
     public boolean restartTimeouts() {
         long nowNanos = environment.nanoTime();
-        queue.forEach(call -> call.startNanos = nowNanos);
+        for (Call<?> call : queue) {
+            call.startNanos = nowNanos;
+            call.queuedNanos = nowNanos;
+        }
         silentMillis = 0;
         return queue.stream().anyMatch(call -> call.timeoutNanos != NO_TIMEOUT);
     }
 
+    /** {@return whether an operation that began at {@code sinceNanos} is within its {@code operation-timeout}} */
+    boolean mayWait(long sinceNanos) {
+        return environment.nanoTime() - sinceNanos < allowedNanos();
+    }
+
+    private long allowedNanos() {
+        return operationNanos == 0 || mustNotWait.getAsBoolean() ? 0 : operationNanos;
+    }
+
     private void failOverdueCalls(long nowNanos) {
-        List<Call<?>> overdue = allCalls(call -> call.isOverdue(nowNanos));
+        long allowedNanos = allowedNanos();
+        List<Call<?>> overdue = allCalls(call -> call.isOverdue(nowNanos)
+                && (call.limit == WaitLimit.BRIEF || nowNanos - call.queuedNanos >= allowedNanos));
         if (!overdue.isEmpty()) {
-            IllegalStateException withoutEffect = timeoutFailure(true);
-            IllegalStateException unknown = timeoutFailure(false);
+            IllegalStateException withoutEffect = timeoutFailure(true, overdue.get(0).startNanos);
+            IllegalStateException unknown = timeoutFailure(false, overdue.get(0).startNanos);
             for (Call<?> call : overdue) {
-                fail(call, call.openAttempts == 0 || call.command.verb().isRead() ? withoutEffect : unknown);
+                fail(call, call.hadNoEffect() ? withoutEffect : unknown);
             }
         }
         queue.removeIf(call -> call.response.isDone());
@@ -593,6 +757,7 @@ public final class RaftGroupClient {
         session = 0;
         List<Call<?>> calls = allCalls(call -> true);
         queue.clear();
+        orphans.clear();
         IllegalStateException failure = new IllegalStateException(RaftFailureMessages.LEFT);
         calls.forEach(call -> fail(call, failure));
     }

@@ -189,6 +189,18 @@ public final class RaftFailureMessages {
                 + " leader of this group" + OTHER_GROUP;
     }
 
+    /** {@return the failure of an operation whose time a pause has used up} {@code isCertain} is false if it may have had an effect. */
+    public static IllegalStateException paused(long millis, boolean isCertain) {
+        String message = "the operation timed out after this member was paused for " + millis + " ms. "
+                + (isCertain
+                        ? "It was not applied, so retry it"
+                        : "It may still be applied, so retry it only if it is idempotent")
+                + ". Check for long garbage collections, CPU limits and blocked event loops";
+        return isCertain
+                ? new RejectedOperationException(RejectedOperationException.Kind.OVERLOAD, message)
+                : new IllegalStateException(message);
+    }
+
     public static RejectedOperationException overloaded(String cause) {
         return new RejectedOperationException(
                 RejectedOperationException.Kind.OVERLOAD,

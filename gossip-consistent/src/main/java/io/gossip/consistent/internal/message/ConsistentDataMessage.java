@@ -65,7 +65,10 @@ public sealed interface ConsistentDataMessage {
         SUCCESS(0),
         /** The outcome is unknown. The client must retry, at the leader if this member is not the leader. */
         RETRY(1),
-        /** The session has ended. This attempt had no effect, but an earlier one may have had one. */
+        /**
+         * The session has ended. This attempt had no effect, but an earlier one may have had one. A leader that knows adds the
+         * original response or {@link EncodedResponse#NEVER_APPLIED}, which releases before 0.7.0 ignore.
+         */
         SESSION_ENDED(2),
 
         /** This attempt had no effect and will have none. The client must retry, at the leader. Never sent to 0.2.0. */

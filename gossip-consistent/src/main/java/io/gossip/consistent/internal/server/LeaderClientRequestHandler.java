@@ -265,15 +265,27 @@ final class LeaderClientRequestHandler {
                     } else if (failure != null) {
                         reply(from, request, Outcome.RETRY, null);
                     } else if (response == null) {
-                        reply(from, request, Outcome.SESSION_ENDED, null);
+                        reportEndedSession(from, request);
                     } else {
-                        // Only remove, which is a put without a value, returns the former value to the application.
-                        boolean isPut = request.command() instanceof Put put
-                                && put.condition() == Condition.ALWAYS
-                                && put.value() != null;
-                        respond(from, request, isPut ? new PutResult(true, null).encode() : response);
+                        respond(from, request, Outcome.SUCCESS, withoutUnusedValue(request, response));
                     }
                 });
+    }
+
+    private void reportEndedSession(RaftMessageRoute from, ClientRequest request) {
+        EncodedResponse former = state.formerOutcome(request);
+        if (former == null || former.equals(EncodedResponse.NEVER_APPLIED)) {
+            reply(from, request, Outcome.SESSION_ENDED, former);
+        } else {
+            respond(from, request, Outcome.SESSION_ENDED, withoutUnusedValue(request, former));
+        }
+    }
+
+    /** Only remove, which is a put without a value, returns the former value to the application. */
+    private static EncodedResponse withoutUnusedValue(ClientRequest request, EncodedResponse response) {
+        boolean isPut =
+                request.command() instanceof Put put && put.condition() == Condition.ALWAYS && put.value() != null;
+        return isPut ? new PutResult(true, null).encode() : response;
     }
 
     private void read(RaftMessageRoute from, ClientRequest request) {
@@ -291,7 +303,7 @@ final class LeaderClientRequestHandler {
                     if (response == null) {
                         decline(from, request);
                     } else {
-                        respond(from, request, response.encode());
+                        respond(from, request, Outcome.SUCCESS, response.encode());
                     }
                 });
     }
@@ -318,7 +330,7 @@ final class LeaderClientRequestHandler {
                 || raft.node().getEffectiveMembers().getMembers().contains(voter);
     }
 
-    private void respond(RaftMessageRoute from, ClientRequest request, EncodedResponse response) {
+    private void respond(RaftMessageRoute from, ClientRequest request, Outcome outcome, EncodedResponse response) {
         StateMachineOperation<?> command = request.command();
         // A listing has only one page in flight, and a keep-alive must not be delayed.
         boolean isExempt = command instanceof KeepAlive
@@ -330,7 +342,7 @@ final class LeaderClientRequestHandler {
                 && responseBytes.merge(from.member(), bytes, Long::sum) - bytes > MAX_RESPONSE_BYTES_PER_TICK) {
             reply(from, request, Outcome.RETRY, null);
         } else {
-            reply(from, request, Outcome.SUCCESS, response);
+            reply(from, request, outcome, response);
         }
     }
 

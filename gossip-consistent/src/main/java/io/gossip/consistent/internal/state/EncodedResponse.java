@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record EncodedResponse(
         boolean flag, long number, @Nullable String text, Map<String, String> entries) {
+    /** Says that a session has ended without applying a write. No response to a write has entries. */
+    public static final EncodedResponse NEVER_APPLIED = new EncodedResponse(false, 0, null, Map.of("applied", "never"));
+
     EncodedResponse(boolean flag, long number) {
         this(flag, number, null, Map.of());
     }

@@ -12,4 +12,9 @@ public record RaftLogRequest(long timeMillis, ClientRequest request) {
     public static RaftLogRequest byLeader(long timeMillis, StateMachineOperation<?> command) {
         return new RaftLogRequest(timeMillis, new ClientRequest(0, 0, 0, command));
     }
+
+    /** {@return whether no client has requested this entry} */
+    boolean isByLeader() {
+        return request.number() == 0;
+    }
 }

@@ -107,6 +107,7 @@ public final class RaftStateMachine {
     private LockTable locks = newLocks();
     private CounterTable counters = new CounterTable();
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
+    private final ExpiredSessions expired = new ExpiredSessions();
     /** The session to which the following response records of a snapshot belong. */
     private Session restored = new Session("", 0, 0);
 
@@ -147,6 +148,7 @@ public final class RaftStateMachine {
     private @Nullable EncodedResponse applyAt(long index, RaftLogRequest entry) {
         nowMillis = Math.max(nowMillis, entry.timeMillis()); // a new leader's clock may be behind
         maps.expire(nowMillis);
+        expired.trim(nowMillis);
         ClientRequest request = entry.request();
         StateMachineOperation<?> command = request.command();
         if (command.verb().needsSession()) {
@@ -160,10 +162,26 @@ public final class RaftStateMachine {
             sessions.put(index, new Session(open.member(), open.leaseMillis(), 0));
             return new SessionOpened(index).encode();
         }
-        if (command instanceof EndSession end && sessions.remove(end.session()) != null) {
-            locks.releaseAll(end.session(), index);
+        if (command instanceof EndSession end) {
+            endSession(end.session(), index, entry.isByLeader());
         }
         return new Done().encode();
+    }
+
+    /** A member that ends its own session awaits no outcome in it, so only an expired one is remembered. */
+    private void endSession(long id, long index, boolean hasExpired) {
+        Session session = sessions.remove(id);
+        if (session != null) {
+            if (hasExpired) {
+                expired.add(id, session.settledBelow, session.responses, nowMillis);
+            }
+            locks.releaseAll(id, index);
+        }
+    }
+
+    /** {@return the response to a write of an ended session, {@link EncodedResponse#NEVER_APPLIED}, or null if it is unknown} */
+    public @Nullable EncodedResponse formerOutcome(ClientRequest request) {
+        return expired.outcome(request.session(), request.number());
     }
 
     private EncodedResponse applyOnce(long index, ClientRequest request, Session session) {

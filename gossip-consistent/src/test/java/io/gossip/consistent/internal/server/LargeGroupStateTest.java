@@ -161,12 +161,12 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         world.beforeSend((sender, message) ->
                 largest[0] = Math.max(largest[0], ConsistentDataMessageCodec.write(message).length));
 
-        CompletableFuture<Map<String, String>> entries = client.member.entries("map", false);
+        CompletableFuture<Map<String, String>> entries = client.member.entries("map", false, false);
         put(client, "later", "value").thenRun(() -> put(client, "key 29", null));
 
         assertThat(await(entries)).containsKey("key 29").hasSizeBetween(30, 31);
         assertThat(largest[0]).isLessThan(2 * MapListingPaginator.PAGE_BYTES);
-        assertThat(await(client.member.entries("map", true))).hasSize(30).containsEntry("key 0", "");
+        assertThat(await(client.member.entries("map", true, false))).hasSize(30).containsEntry("key 0", "");
     }
 
     @Test
@@ -175,7 +175,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         Machine client = follower();
         fill(client, 30, LARGE);
 
-        CompletableFuture<Map<String, String>> entries = client.member.entries("map", false);
+        CompletableFuture<Map<String, String>> entries = client.member.entries("map", false, false);
         world.run(10);
         assertThat(entries).isNotDone();
         world.kill(world.leader());
@@ -190,7 +190,7 @@ class LargeGroupStateTest extends SimulatedGroupTestBase {
         fill(client, 8, LARGE);
 
         List<CompletableFuture<Map<String, String>>> listings = IntStream.range(0, 30)
-                .mapToObj(i -> client.member.entries("map", false))
+                .mapToObj(i -> client.member.entries("map", false, false))
                 .toList();
 
         listings.forEach(listing -> assertThat(await(listing)).hasSize(8));
