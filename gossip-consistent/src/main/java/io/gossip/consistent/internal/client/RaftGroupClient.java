@@ -69,7 +69,7 @@ public final class RaftGroupClient {
     private static final long FIRST_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(4);
 
-    /** A timeout is blamed on load, not on the quorum, if the group has responded within this time. */
+    /** A timeout is blamed on load, not on the quorum, if the group has responded within this time. It causes none. */
     private static final long RESPONSIVE_MILLIS = 1_000;
 
     /** The replicas keep each response, including the previous value, until a later write of the session settles it. */

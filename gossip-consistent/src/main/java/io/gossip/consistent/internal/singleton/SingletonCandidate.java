@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class SingletonCandidate {
     /**
      * At the first start the lock is free, and the first request wins. The delay lets candidates that start together
-     * discover each other.
+     * discover each other. A slower one only misses the first placement.
      */
     private static final long PREFERRED_DELAY_MILLIS = 500;
 
@@ -51,6 +51,7 @@ final class SingletonCandidate {
 
     private static final long NO_TIMEOUT_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
+    /** Only spaces the probes. Their limit is a setting, and counts running time. */
     private static final long PROBE_INTERVAL_MILLIS = 1_000;
 
     /** The time from a grant to the release. */

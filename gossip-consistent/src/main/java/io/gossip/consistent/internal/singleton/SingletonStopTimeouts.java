@@ -9,7 +9,10 @@ package io.gossip.consistent.internal.singleton;
  * @param blockedMillis how long the instance's event loop may be blocked before the instance is abandoned, or 0 for no limit
  */
 public record SingletonStopTimeouts(long timeoutMillis, long marginMillis, long blockedMillis) {
-    /** The silence that a holder must tolerate: a keep-alive interval, a Raft election, and finding the new leader. */
+    /**
+     * The silence that a holder must tolerate: a keep-alive interval, a Raft election, and finding the new leader. It only bounds the
+     * margin. After a slower election, the singleton starts again, and a longer {@code lock-lease} avoids that.
+     */
     public static final long ELECTION_MILLIS = 2_500;
 
     /** {@return the largest margin with which a lease outlasts an election} A holder counts on nine tenths of its lease. */
