@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills a durable group with counters, and empties it with the recipe of the manual. */
 @Tag("slow")
@@ -65,6 +67,51 @@ class FullGroupTest {
                     cluster.call(0, data -> data.directory().summary());
             assertThat(summary.bytes() + summary.counters() * COUNTER_BYTES).isBetween(LIMIT * 9 / 10, LIMIT);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void aCounterThatReturnsToZeroKeepsWorkingAfterAMapHasFilledTheGroup(int olderZeros) {
+        DurableCluster.run(cluster -> {
+            cluster.options.setMaxConsistentBytes(LIMIT);
+            cluster.form(3);
+            IntStream.range(0, olderZeros).forEach(i -> runJob(cluster, "old/" + i));
+            runJob(cluster, "running");
+            for (int length : new int[] {100_000, 10_000, 1_000, 1}) {
+                Future<?> burst = cluster.submit(
+                        0,
+                        data -> Future.join(IntStream.range(0, 12)
+                                .mapToObj(i -> data.map("cache").put(length + "/" + i, "x".repeat(length)))
+                                .toList()));
+                cluster.await(burst::isComplete);
+                assertThat(burst.cause()).isInstanceOf(StateLimitException.class);
+            }
+            cluster.await(() -> isFull(cluster, 0) && isFull(cluster, 1) && isFull(cluster, 2));
+            runJob(cluster, "running");
+
+            cluster.powerOff(0, 1, 2);
+            cluster.start(0, 1, 2);
+            assertThat(cluster.counter(0)).isEqualTo(5);
+            runJob(cluster, "running");
+
+            ConsistentDirectory.Summary summary =
+                    cluster.call(0, data -> data.directory().summary());
+            assertThat(summary.bytes())
+                    .as("the zeros take no room from the map")
+                    .isBetween(LIMIT - COUNTER_BYTES, LIMIT);
+            assertThat((summary.counters() - 1) * 200L).isLessThanOrEqualTo(LIMIT / 100);
+            Future<?> added =
+                    cluster.submit(0, data -> data.counter("n".repeat(200)).incrementAndGet());
+            cluster.await(added::isComplete);
+            assertThat(added.cause()).isInstanceOf(StateLimitException.class);
+        });
+    }
+
+    private static void runJob(DurableCluster cluster, String counter) {
+        long during = cluster.call(0, data -> data.counter(counter).incrementAndGet());
+        long after = cluster.call(0, data -> data.counter(counter).decrementAndGet());
+        assertThat(during).isOne();
+        assertThat(after).isZero();
     }
 
     private static boolean isFull(DurableCluster cluster, int host) {

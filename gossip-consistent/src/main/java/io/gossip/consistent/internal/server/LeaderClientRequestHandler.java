@@ -220,10 +220,10 @@ final class LeaderClientRequestHandler {
         StateMachineOperation<?> command = request.command();
         long growth = limit.growth(command);
         if (growth > 0
-                && !limit.hasRoomFor(growth + pendingGrowth)
+                && !limit.admits(command, growth + pendingGrowth)
                 && !state.isSettled(request)
                 && supportsRaftV2(from)) {
-            if (!limit.hasRoomFor(growth)) {
+            if (!limit.admits(command, growth)) {
                 reply(from, request, Outcome.STATE_FULL, limit.reject(growth).encode());
             } else {
                 decline(from, request); // the pending writes may overlap, and grow the state by less
@@ -241,7 +241,7 @@ final class LeaderClientRequestHandler {
 
     /** No write waits for room. A burst can overtake a drop, and is followed by another at the next write or tick. */
     private void makeRoom(long bytes) {
-        DropZeros drop = isDropping ? null : limit.dropFor(bytes);
+        DropZeros drop = isDropping ? null : limit.dropFor(bytes, pendingGrowth);
         if (drop != null) {
             isDropping = true;
             raft.replicate(RaftLogRequest.byLeader(clock.millis(), drop))

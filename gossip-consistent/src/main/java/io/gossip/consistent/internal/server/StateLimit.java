@@ -18,9 +18,13 @@ import org.jspecify.annotations.Nullable;
  * to 0.5.0 read that entry as a tick and keep the counters, which changes no response. Their heap would grow without a bound, though, so
  * counters at 0 are free only while the group has no such replica. The entry has a size instead of names, so that it also trims a
  * replica that has ignored earlier ones.
+ *
+ * <p>A counter in use may be at 0 between two writes. So the most recently written zeros, up to the margin, are never dropped, and may
+ * leave 0 in a full state. Their room lies beyond the limit, so that they take none from other data. The state thus exceeds the limit
+ * by at most the margin.
  */
 final class StateLimit {
-    /** The share of the limit that one drop frees beyond the need, and within which the state is reported as full. */
+    /** The share of the limit that a drop frees beyond the need, that it leaves to zeros, and within which the state counts as full. */
     private static final int MARGIN_DIVISOR = 100;
 
     private final RaftStateMachine state;
@@ -49,15 +53,29 @@ final class StateLimit {
         return state.growth(command, areZerosFree());
     }
 
-    boolean hasRoomFor(long bytes) {
+    private long marginBytes() {
+        return limitBytes / MARGIN_DIVISOR;
+    }
+
+    /** {@return whether {@link #usedBytes} may grow by this much for a command} */
+    boolean admits(StateMachineOperation<?> command, long bytes) {
+        return hasRoomFor(bytes) || (state.growth(command) == 0 && hasRoomFor(bytes - marginBytes()));
+    }
+
+    private boolean hasRoomFor(long bytes) {
         return bytes <= limitBytes - state.bytes() || bytes <= limitBytes - usedBytes();
     }
 
-    /** {@return the entry that makes room to store this many more bytes, or null if none is needed or possible} */
+    /**
+     * {@return the entry that makes room to store this many more bytes, or null if none is needed or possible}
+     *
+     * @param pendingGrowth the growth of the writes that precede the entry in the log, and are not applied yet
+     */
     @Nullable
-    DropZeros dropFor(long bytes) {
-        return bytes > limitBytes - state.bytes() && areZerosFree()
-                ? new DropZeros(Math.max(0, limitBytes - limitBytes / MARGIN_DIVISOR - bytes))
+    DropZeros dropFor(long bytes, long pendingGrowth) {
+        return bytes > limitBytes - state.bytes() && state.zeroBytes() > marginBytes() && areZerosFree()
+                ? new DropZeros(
+                        Math.max(usedBytes() + pendingGrowth + marginBytes(), limitBytes - marginBytes() - bytes))
                 : null;
     }
 
@@ -73,7 +91,7 @@ final class StateLimit {
     /** {@return the message for a full state, or null if there is room} */
     @Nullable
     String problem() {
-        return hasRoomFor(Math.max(rejectedBytes, limitBytes / MARGIN_DIVISOR))
+        return hasRoomFor(Math.max(rejectedBytes, marginBytes()))
                 ? null
                 : RaftFailureMessages.full(usedBytes(), limitBytes, contents());
     }
