@@ -2,6 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.vertx.BlockedClose;
 import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
@@ -10,17 +11,21 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Closes Vert.x when the JVM shuts down, as on SIGTERM, so that its members leave the cluster gracefully. If the application has
- * already begun to close Vert.x, the hook waits for that. It waits only 1 s if the application then calls {@link System#exit} in a
- * verticle or on an event loop, because that call blocks the close.
+ * already begun to close Vert.x, the hook waits for that.
  *
- * <p>The hook has a time limit, because Vert.x cannot close while an event loop is blocked. A verticle that calls {@link System#exit}
- * blocks its loop until the hooks have ended, so a hook without a limit would keep the process running for ever. At the limit, the hook
- * logs a warning and lets the process end, which the other members treat as a crash.
+ * <p>Vert.x cannot finish a close while {@link System#exit} blocks an event loop, a worker verticle or a verticle's ordered blocking
+ * task. The hook then waits only for the {@code stop()} methods and the leave that can still run. If the application has called
+ * {@link Vertx#close()} before such an exit, the hook waits 1 s.
+ *
+ * <p>The hook also has a time limit. If the close has not finished, the hook logs a warning and lets the process end. The other members
+ * treat that as a crash, unless the member has left.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -29,8 +34,12 @@ public final class ShutdownHook {
 
     private static final long MAX_LOG_MILLIS = 1_000;
 
-    /** The time that the other threads get for their part of a close that cannot end. */
+    /** The time that the other threads get for their next step of a close that cannot end. */
     private static final long BLOCKED_CLOSE_MILLIS = 1_000;
+
+    private static final long POLL_MILLIS = 50;
+
+    private static final Executor NEW_THREAD = task -> new Thread(task, "gossip-close").start();
 
     private ShutdownHook() {}
 
@@ -63,49 +72,61 @@ public final class ShutdownHook {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         PerVertx.onEnd(vertx, () -> ended.complete(null));
         Runtime.getRuntime().addShutdownHook(new Thread("gossip-shutdown") {
-            private boolean exitBlocksClose;
+            private @Nullable BlockedClose blocked;
 
             /** The JVM starts its hooks on the thread that has called exit. */
             @Override
             public synchronized void start() {
-                exitBlocksClose = PerVertx.isCloseWaitingForCaller(vertx);
+                blocked = BlockedClose.byCaller(vertx);
                 super.start();
             }
 
             @Override
             public void run() {
-                if (exitBlocksClose) {
-                    close(
-                            vertx,
-                            ended,
-                            Math.min(limit.toMillis(), BLOCKED_CLOSE_MILLIS),
-                            "System.exit blocks a thread of Vert.x, so call it when the future of close() has completed");
-                } else {
-                    close(
-                            vertx,
-                            ended,
-                            limit.toMillis(),
-                            "Check for a blocked event loop or a slow stop(), or raise the limit of ShutdownHook.install");
-                }
+                close(vertx, ended, limit.toMillis(), blocked);
             }
         });
     }
 
-    private static void close(Vertx vertx, CompletableFuture<Void> ended, long limitMillis, String remedy) {
+    private static void close(
+            Vertx vertx, CompletableFuture<Void> ended, long limitMillis, @Nullable BlockedClose blocked) {
+        // close() runs some close hooks on the calling thread, and they can block too.
+        Executor closer = blocked == null ? NEW_THREAD : blocked.freeLoop().orElse(NEW_THREAD);
+        CompletableFuture<Void> closed = CompletableFuture.supplyAsync(vertx::close, closer)
+                .thenCompose(closing -> closing.toCompletionStage())
+                .thenCompose(done -> ended);
         try {
-            // close() runs some close hooks on the calling thread, and they can block too.
-            CompletableFuture.supplyAsync(vertx::close, task -> new Thread(task, "gossip-close").start())
-                    .thenCompose(closing -> closing.toCompletionStage())
-                    .thenCompose(closed -> ended)
-                    .get(limitMillis, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            String text = "Vert.x did not close within " + limitMillis + " ms. The process ends anyway, so data that"
-                    + " only this member has may be lost. " + remedy;
+            long waitedMillis = 0;
+            long idleMillis = 0;
+            while (waitedMillis < limitMillis && idleMillis < BLOCKED_CLOSE_MILLIS) {
+                long millis = blocked == null ? limitMillis : Math.min(POLL_MILLIS, limitMillis - waitedMillis);
+                if (endsWithin(closed, millis)) {
+                    return;
+                }
+                waitedMillis += millis;
+                boolean isWorthWaiting = blocked == null || (!blocked.hadBegun() && blocked.hasRunningStep());
+                idleMillis = isWorthWaiting ? 0 : idleMillis + millis;
+            }
+            String text = "Vert.x did not close within " + waitedMillis + " ms. The process ends anyway, so data that"
+                    + " only this member has may be lost. "
+                    + (blocked == null
+                            ? "Check for a blocked event loop or a slow stop(), or raise the limit of ShutdownHook.install"
+                            : "System.exit blocks a thread of Vert.x, so call it when the future of close() has completed");
             logBriefly(() -> LOG.log(Level.WARNING, text));
         } catch (ExecutionException e) {
             logBriefly(() -> LOG.log(Level.WARNING, "Vert.x failed to close. The process ends anyway", e.getCause()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean endsWithin(CompletableFuture<Void> future, long millis)
+            throws ExecutionException, InterruptedException {
+        try {
+            future.get(millis, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
         }
     }
 

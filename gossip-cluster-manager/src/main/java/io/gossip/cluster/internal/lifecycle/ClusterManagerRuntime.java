@@ -39,6 +39,7 @@ import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.LoopWatch;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
+import io.gossip.transport.internal.vertx.CloseSteps;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Closeable;
@@ -411,8 +412,10 @@ public final class ClusterManagerRuntime {
     private Future<Void> drain() {
         return runOnNode(access -> consumers.isEmpty() || members.present().size() < 2
                 ? Future.<Void>succeededFuture()
-                : announce(access, EventBusReservedKeys.CLOSING, "", closing)
-                        .compose(known -> vertx.timer(DRAIN_MILLIS)));
+                : CloseSteps.track(
+                        context,
+                        announce(access, EventBusReservedKeys.CLOSING, "", closing)
+                                .compose(known -> vertx.timer(DRAIN_MILLIS))));
     }
 
     /**
@@ -423,9 +426,11 @@ public final class ClusterManagerRuntime {
         return runOnNode(access -> {
                     beginLeave(true);
                     Future<Void> group = leaveGroup.get();
-                    return group.transform(left -> handOver())
-                            .eventually(node::close)
-                            .compose(closed -> group);
+                    return CloseSteps.track(
+                            context,
+                            group.transform(left -> handOver())
+                                    .eventually(node::close)
+                                    .compose(closed -> group));
                 })
                 .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)))
                 .eventually(loop::close);

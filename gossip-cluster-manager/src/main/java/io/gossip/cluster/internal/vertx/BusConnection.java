@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.vertx;
 import io.gossip.cluster.internal.status.BusBacklog;
 import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.vertx.CloseSteps;
 import io.gossip.transport.internal.vertx.Sockets;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.vertx.core.Future;
@@ -324,7 +325,9 @@ final class BusConnection {
     /** Completes when the queued messages have been written or have failed. Closing the client would discard them. */
     Future<Void> shutDown() {
         advanceTo(State.SHUTTING_DOWN);
-        return account.bytes() == 0 || writer.socket() == null ? Future.succeededFuture() : closed();
+        return account.bytes() == 0 || writer.socket() == null
+                ? Future.succeededFuture()
+                : CloseSteps.track(context, closed());
     }
 
     private void advanceTo(State next) {

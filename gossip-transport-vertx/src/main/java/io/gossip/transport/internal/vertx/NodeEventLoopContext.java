@@ -85,7 +85,8 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
      * for its result. Returns false if that has already happened.
      */
     public boolean closeWithOwner(Supplier<Future<Void>> close) {
-        Closeable closeable = completion -> close.get().onComplete(completion);
+        Closeable closeable =
+                completion -> CloseSteps.track(context, close.get()).onComplete(completion);
         hook = closeable;
         return parent.add(closeable);
     }

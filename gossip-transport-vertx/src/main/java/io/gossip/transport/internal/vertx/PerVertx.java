@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.vertx;
 
-import io.netty.util.concurrent.EventExecutor;
-import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
@@ -20,17 +18,6 @@ public final class PerVertx {
                 .<String, Holder>getLocalMap(PerVertx.class.getName())
                 .computeIfAbsent(name, absent -> new Holder(factory.get()))
                 .value());
-    }
-
-    /** {@return whether a close has begun, and the caller runs on one of the event loops or in one of the verticles that it must end} */
-    public static boolean isCloseWaitingForCaller(Vertx vertx) {
-        VertxInternal internal = (VertxInternal) vertx;
-        Context context = Vertx.currentContext();
-        boolean isNeeded = context != null && vertx.equals(context.owner()) && context.deploymentID() != null;
-        for (EventExecutor loop : internal.nettyEventLoopGroup()) {
-            isNeeded |= loop.inEventLoop();
-        }
-        return isNeeded && internal.closeFuture().isClosed();
     }
 
     /** Runs a task when the event loops have ended. A close hook would run before the members have left. */

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.vertx;
+
+import io.netty.util.concurrent.EventExecutor;
+import io.vertx.core.Context;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.deployment.DeploymentContext;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A close of Vert.x that cannot end, because a thread that it waits for is in {@link System#exit}.
+ *
+ * <p>Vert.x waits for its event loops and for the task queues of its verticles, which run the handlers of workers and ordered blocking
+ * tasks. It does not wait for an unordered task. The close proceeds until it needs the blocked thread, and this class tells whether
+ * anything is still running: the {@code stop()} of a verticle, or one of the {@link CloseSteps}.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public final class BlockedClose {
+    private static final String TASK_QUEUE = "io.vertx.core.impl.TaskQueue";
+
+    /** The status of a deployment whose children have ended, and whose own {@code stop()} has been scheduled. */
+    private static final int STOPPING = 2;
+
+    private final Thread thread = Thread.currentThread();
+    private final VertxInternal vertx;
+    private final @Nullable Context blockedContext;
+    private final boolean hadBegun;
+
+    private BlockedClose(VertxInternal vertx, @Nullable ContextInternal caller) {
+        this.vertx = vertx;
+        this.blockedContext = caller != null && caller.executor().inThread() ? caller.unwrap() : null;
+        this.hadBegun = vertx.closeFuture().isClosed();
+    }
+
+    /** {@return the close that the calling thread blocks if it never returns, or null if Vert.x can close without it} */
+    public static @Nullable BlockedClose byCaller(Vertx vertx) {
+        VertxInternal internal = (VertxInternal) vertx;
+        ContextInternal caller = ContextInternal.current();
+        boolean isInVerticle = caller != null && vertx.equals(caller.owner()) && caller.deploymentID() != null;
+        return loops(internal).anyMatch(EventExecutor::inEventLoop) || (isInVerticle && isInTaskQueue())
+                ? new BlockedClose(internal, caller)
+                : null;
+    }
+
+    private static Stream<EventExecutor> loops(VertxInternal vertx) {
+        return StreamSupport.stream(vertx.nettyEventLoopGroup().spliterator(), false);
+    }
+
+    /** Ordered and unordered tasks have the same context and the same threads, so only the stack tells them apart. */
+    private static boolean isInTaskQueue() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(TASK_QUEUE)));
+    }
+
+    /** {@return whether the application had begun the close before it blocked the thread} */
+    public boolean hadBegun() {
+        return hadBegun;
+    }
+
+    /** {@return an event loop on which to begin the close} For any other thread, Vert.x might choose the blocked loop to continue on. */
+    public Optional<Executor> freeLoop() {
+        return loops(vertx)
+                .filter(loop -> !loop.inEventLoop(thread) && !loop.isShuttingDown())
+                .findFirst()
+                .map(Executor.class::cast);
+    }
+
+    /** {@return whether a part of the close is under way on a context that is not blocked} */
+    public boolean hasRunningStep() {
+        Stream<Context> stopping = vertx.deploymentManager().deployments().stream()
+                .filter(BlockedClose::isStopping)
+                .flatMap(deployment -> deployment.deployment().contexts().stream())
+                .filter(context -> !((ContextInternal) context).closeFuture().isClosed());
+        return Stream.concat(stopping, CloseSteps.of(vertx).contexts().stream()).anyMatch(this::canRun);
+    }
+
+    private boolean canRun(Context context) {
+        return context.threadingModel() == ThreadingModel.EVENT_LOOP
+                ? !((ContextInternal) context).nettyEventLoop().inEventLoop(thread)
+                : !context.equals(blockedContext);
+    }
+
+    /** The parent of a blocked verticle never begins to stop. The field is read without its lock, which the blocked thread may hold. */
+    private static boolean isStopping(DeploymentContext deployment) {
+        try {
+            Field status = deployment.getClass().getDeclaredField("status");
+            status.setAccessible(true);
+            return status.getInt(deployment) == STOPPING;
+        } catch (ReflectiveOperationException | InaccessibleObjectException | IllegalArgumentException hidden) {
+            return true; // a needless wait is better than a stop() that is cut short
+        }
+    }
+}
