@@ -261,7 +261,7 @@ public class GossipClusterManager implements ClusterManager {
 
     /**
      * {@return the node ids that the {@link NodeListener} has been told of, and this member's} A member that was declared dead is
-     * included during its {@linkplain GossipNodeOptions#setNodeLeftDelay delay}, although no message is routed to it.
+     * included during its {@linkplain GossipNodeOptions#setNodeLeftDelay delay}, although it owns no keys.
      */
     @Override
     public List<String> getNodes() {

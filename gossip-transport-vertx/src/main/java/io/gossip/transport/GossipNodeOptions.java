@@ -935,7 +935,7 @@ public class GossipNodeOptions {
     /**
      * Sets how long a cluster manager keeps a silent member in {@code getNodes()} after it was declared dead, before it calls
      * {@code nodeLeft}. A member that returns in time causes no event. A leave, a confirmed crash and a restart are reported at
-     * once, and routing never waits. Code that takes a leader from {@code getNodes()} reacts later to a lost machine. A change
+     * once, and keys, locks and singletons do not wait. Code that takes a leader from {@code getNodes()} reacts later to a lost machine. A change
      * needs a restart.
      *
      * @param value 0 (the default) to 1 day; {@code nodeLeftDelayMillis} in JSON. The {@linkplain #setDefaults defaults} 0.6
@@ -944,6 +944,23 @@ public class GossipNodeOptions {
      */
     public GossipNodeOptions setNodeLeftDelay(Duration value) {
         return setMillis(NODE_LEFT_DELAY, value);
+    }
+
+    /** {@return whether event bus messages for a silent member wait until it returns or {@code nodeLeft} is called} */
+    public boolean isKeepMessages() {
+        return values.get(KEEP_MESSAGES);
+    }
+
+    /**
+     * Sets whether a silent member keeps its event bus consumers during its {@linkplain #setNodeLeftDelay delay}. Its messages then
+     * wait at their senders, within the {@linkplain #setMaxBusQueueBytes limit}, and requests prefer other members. A request whose
+     * only consumer is on a lost machine times out, instead of failing at once. A change needs a restart.
+     *
+     * @param value false by default; the {@linkplain #setDefaults defaults} 0.7 select true
+     * @return these options
+     */
+    public GossipNodeOptions setKeepMessages(boolean value) {
+        return set(KEEP_MESSAGES, value);
     }
 
     /** {@return the TCP port for connections between members; 0 for any free port} */

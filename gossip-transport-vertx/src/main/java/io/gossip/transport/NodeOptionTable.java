@@ -437,8 +437,20 @@ public final class NodeOptionTable {
             .defaultText("0; from defaults=0.6 on, 1m")
             .description(
                     "The time for which a silent member stays in getNodes() after it was declared dead, before nodeLeft is called.")
-            .guidance("A leave, a confirmed crash and a restart are reported at once, and routing never waits."
-                    + " Code that takes a leader from `getNodes()` reacts to a lost machine later by this time.")
+            .guidance(
+                    "A leave, a confirmed crash and a restart are reported at once, and keys, locks and singletons move without this delay."
+                            + " Code that takes a leader from `getNodes()` reacts to a lost machine later by this time.")
+            .fixed();
+
+    static final Option<Boolean> KEEP_MESSAGES = OPTIONS.define(FAILURE_DETECTION, "keepMessages", Form.truth())
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(false)
+            .defaultSince("0.7", true)
+            .defaultText("false; from defaults=0.7 on, true")
+            .description("Whether event bus messages for a silent member wait until it returns or nodeLeft is called.")
+            .guidance(
+                    "It needs a `node-left-delay`, and `max-bus-queue-bytes` limits the messages. A request whose only"
+                            + " consumer is on a lost machine then times out, instead of failing at once.")
             .fixed();
 
     static final Option<Integer> PEER_PORT = OPTIONS.define(NETWORK, "peerPort", Form.whole(0, 65_535))

@@ -72,6 +72,7 @@ class GossipNodeOptionsTest {
             .put("pauseTimeoutMillis", 26_000L)
             .put("peerPort", 24)
             .put("nodeLeftDelayMillis", 27_000L)
+            .put("keepMessages", true)
             .put("lifeLinePort", 20)
             .put("busPort", 25)
             .put("localDiscovery", false)

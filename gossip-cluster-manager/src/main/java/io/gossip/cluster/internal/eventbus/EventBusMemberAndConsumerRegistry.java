@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
 import io.gossip.cluster.internal.status.ServingMembers;
+import io.gossip.cluster.internal.vertx.Recipients;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
@@ -47,13 +48,15 @@ import org.jspecify.annotations.Nullable;
  * <p>In a {@linkplain Pause#LONG long pause}, a member keeps its consumers, so that it misses no publication. But it owns no keys, and no
  * join counts it or waits for it.
  *
+ * <p>Under {@code keep-messages}, the same holds for a <em>silent</em> member, which is no longer present, for as long as the roster lists it.
+ *
  * <p>An update lists all consumers of an address, so one update per change would take quadratic time. But the bus routes to members,
  * and uses their numbers of consumers only as weights. For a <em>crowded</em> address, changes of the weights therefore share one
  * delayed update. A member's first and last consumer are always reported at once.
  *
- * <p><b>Threads:</b> confined to the context of the node, except for {@link #present}.
+ * <p><b>Threads:</b> confined to the context of the node, except for {@link #present} and the methods of {@link Recipients}.
  */
-public final class EventBusMemberAndConsumerRegistry {
+public final class EventBusMemberAndConsumerRegistry implements Recipients {
     /** A member that has not joined the bus this long after it was listed is assumed to have no cluster manager. */
     private static final long NEW_MEMBER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -103,6 +106,8 @@ public final class EventBusMemberAndConsumerRegistry {
     private final Set<String> delayed = new LinkedHashSet<>();
 
     private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
+    private final Map<String, Member> silent = new ConcurrentHashMap<>();
+    private volatile boolean keepsMessages;
     private volatile boolean keepsPausedConsumers;
     private boolean isAcknowledgementDue;
     private boolean hasProgress;
@@ -119,7 +124,7 @@ public final class EventBusMemberAndConsumerRegistry {
         this.members = members;
         this.keysByPrefix = keysByPrefix;
         this.roles = new Roles(members);
-        this.roster = new Roster(members.self(), nodeLeftDelay, timers);
+        this.roster = new Roster(members.self(), nodeLeftDelay, timers, this::notifyListeners);
         this.nanoClock = nanoClock;
         this.timers = timers;
         this.ownNodeId = nodeId(members.self());
@@ -174,10 +179,31 @@ public final class EventBusMemberAndConsumerRegistry {
             present = List.copyOf(notified.values());
             isAcknowledgementDue = true;
         }
-        roster.endStep(this::notifyListeners);
+        roster.endStep();
     }
 
-    /** {@return a thread-safe view of the Vert.x node ids of the paused members} */
+    /** Sets whether silent members keep their consumers. */
+    public void keepMessages(boolean keeps) {
+        keepsMessages = keeps;
+        notifyListeners();
+    }
+
+    @Override
+    public boolean keepsMessages() {
+        return keepsMessages;
+    }
+
+    @Override
+    public boolean isListed(String nodeId) {
+        return roster.nodeIds().contains(nodeId);
+    }
+
+    @Override
+    public Set<String> silent() {
+        return Collections.unmodifiableSet(silent.keySet());
+    }
+
+    @Override
     public Set<String> paused() {
         return Collections.unmodifiableSet(pauses.keySet());
     }
@@ -327,6 +353,10 @@ public final class EventBusMemberAndConsumerRegistry {
         return consumers.getOrDefault(member, Map.of());
     }
 
+    private boolean isIndexed(Member member) {
+        return notified.containsKey(member.identity()) || silent.containsValue(member);
+    }
+
     private void forgetConsumers(Member member) {
         List.copyOf(consumersOf(member).keySet()).forEach(address -> setConsumers(member, address, null));
         consumers.remove(member);
@@ -334,7 +364,7 @@ public final class EventBusMemberAndConsumerRegistry {
 
     private void keyChanged(Member member, String key, @Nullable String value) {
         if (key.startsWith(EventBusReservedKeys.CONSUMERS)) {
-            if (notified.containsKey(member.identity())) {
+            if (isIndexed(member)) {
                 setConsumers(member, key.substring(EventBusReservedKeys.CONSUMERS.length()), value);
             }
         } else if (EventBusReservedKeys.isNodeKey(key) && value != null) {
@@ -358,7 +388,7 @@ public final class EventBusMemberAndConsumerRegistry {
             own.put(address, numbers);
             byAddress.computeIfAbsent(address, same -> new LinkedHashSet<>()).add(member);
         }
-        if (notified.containsKey(member.identity())) {
+        if (isIndexed(member)) {
             addressChanged(address, hadConsumers && numbers != null);
         }
     }
@@ -384,20 +414,39 @@ public final class EventBusMemberAndConsumerRegistry {
             return false;
         }
         notified.compute(member.identity(), (same, former) -> isPresent ? nodeId : null);
+        roster.presenceChanged(member, isPresent);
         if (isPresent) {
+            if (silent.remove(nodeId) != null) {
+                allAddressesChanged(member);
+            }
             keysByPrefix
                     .apply(member.identity(), EventBusReservedKeys.CONSUMERS)
                     .forEach(entry -> keyChanged(member, entry.key(), entry.value()));
+        } else if (keepsMessages && roster.awaits(member)) {
+            silent.put(nodeId, member);
+            allAddressesChanged(member);
         } else {
             allAddressesChanged(member);
             forgetConsumers(member);
         }
-        roster.presenceChanged(member, isPresent);
         return true;
+    }
+
+    /** {@return the silent members that are no longer awaited} Requests must avoid them until the bus has the update. */
+    private List<String> forgetGoneMembers() {
+        List<String> gone = new ArrayList<>();
+        silent.forEach((nodeId, member) -> {
+            if (!keepsMessages || !roster.awaits(member)) {
+                forgetConsumers(member);
+                gone.add(nodeId);
+            }
+        });
+        return gone;
     }
 
     // Runs once per step. An update has all consumers of an address, because the bus replaces its list with it.
     private void notifyListeners() {
+        List<String> gone = forgetGoneMembers();
         Map<String, Change> due = changes;
         changes = new LinkedHashMap<>();
         due.keySet().forEach(address -> update(keyedRoutes, address));
@@ -408,6 +457,7 @@ public final class EventBusMemberAndConsumerRegistry {
                 updateBus(address);
             }
         });
+        gone.forEach(silent::remove);
     }
 
     private void updateBusLater(String address) {
@@ -441,25 +491,33 @@ public final class EventBusMemberAndConsumerRegistry {
 
     /**
      * {@return the consumers of an address, including this member's local-only consumers} The consumers of closing
-     * members are returned only if there are no others.
+     * members are returned only if no present member has others.
      */
     public List<RegistrationInfo> registrations(String address) {
         List<RegistrationInfo> staying = new ArrayList<>();
         List<RegistrationInfo> closing = new ArrayList<>();
+        List<RegistrationInfo> waiting = new ArrayList<>();
         RegistrationListener keyed = keyedRoutes;
         boolean keepsPaused = keepsPausedConsumers && (keyed == null || !keyed.wantsUpdatesFor(address));
         for (Member member : byAddress.getOrDefault(address, Set.of())) {
             String nodeId = notified.get(member.identity());
             if (nodeId != null && (keepsPaused || member.pause() != Pause.LONG)) {
                 boolean isClosing = member.announces(EventBusReservedKeys.CLOSING) && isOther(member);
-                for (long number :
-                        EventBusReservedKeys.readNumbers(consumersOf(member).getOrDefault(address, ""))) {
-                    (isClosing ? closing : staying).add(new RegistrationInfo(nodeId, number, false));
-                }
+                addConsumers(member, nodeId, address, isClosing ? closing : staying);
+            } else if (keepsPaused && silent.containsValue(member) && !member.announces(EventBusReservedKeys.CLOSING)) {
+                addConsumers(member, nodeId(member), address, waiting);
             }
         }
         localOnly.of(address).forEach(number -> staying.add(new RegistrationInfo(ownNodeId, number, true)));
-        return staying.isEmpty() ? closing : staying;
+        List<RegistrationInfo> all = staying.isEmpty() ? closing : staying;
+        all.addAll(waiting);
+        return all;
+    }
+
+    private void addConsumers(Member member, String nodeId, String address, List<RegistrationInfo> target) {
+        for (long number : EventBusReservedKeys.readNumbers(consumersOf(member).getOrDefault(address, ""))) {
+            target.add(new RegistrationInfo(nodeId, number, false));
+        }
     }
 
     /** Adds or removes a local-only consumer, which is not announced to other members. */

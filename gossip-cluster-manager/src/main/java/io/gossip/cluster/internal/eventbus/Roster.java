@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Applications take {@code nodeLeft} as final, and delete what the member owned. So a member that is merely <em>silent</em> stays
  * listed for {@code node-left-delay} after it was declared dead, and its return causes no event. The wait ends as soon as the member
- * table finds it {@linkplain Member#isProbablyGone pointless}. Routing and barriers must not wait, and use {@link Reachable} instead.
+ * table finds it {@linkplain Member#isProbablyGone pointless}. Keyed routing and barriers must not wait, and use {@link Reachable} instead.
  *
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #nodeIds} and {@link #listener}.
  */
@@ -33,16 +33,19 @@ public final class Roster {
     private final Member self;
     private final long delayMillis;
     private final TimerScheduler timers;
+    private final Runnable updateRoutes;
     private final Map<NodeIdentity, String> listed = new TreeMap<>();
     private final Map<Member, TimerHandle> silent = new LinkedHashMap<>();
     private final List<Change> changes = new ArrayList<>();
     private volatile List<String> nodeIds = List.of();
     private volatile @Nullable NodeListener listener;
 
-    Roster(Member self, Duration delay, TimerScheduler timers) {
+    /** {@code updateRoutes} runs in each step when the list is up to date, and before the listener is notified. */
+    Roster(Member self, Duration delay, TimerScheduler timers, Runnable updateRoutes) {
         this.self = self;
         this.delayMillis = delay.toMillis();
         this.timers = timers;
+        this.updateRoutes = updateRoutes;
     }
 
     /** {@return the Vert.x node ids, including that of this member} The order is the same at every member. */
@@ -62,7 +65,12 @@ public final class Roster {
         listener = value;
     }
 
-    /** Records that the bus has begun or ceased to route to a member. */
+    /** {@return whether a member is listed although it was declared dead} */
+    boolean awaits(Member member) {
+        return silent.containsKey(member);
+    }
+
+    /** Records that a member has begun or ceased to be present. */
     void presenceChanged(Member member, boolean isPresent) {
         if (!isPresent && delayMillis > 0 && isSilent(member)) {
             countDown(member, delayMillis);
@@ -71,12 +79,8 @@ public final class Roster {
         }
     }
 
-    /**
-     * Ends a step of the member table, which may have concluded that a silent member is gone without an event about that member.
-     *
-     * @param updateRoutes runs when the list is up to date, and before the listener is notified
-     */
-    void endStep(Runnable updateRoutes) {
+    /** Ends a step of the member table, which may have concluded that a silent member is gone without an event about that member. */
+    void endStep() {
         if (!silent.isEmpty()) {
             List<Change> gone = silent.keySet().stream()
                     .filter(member -> !isSilent(member))
@@ -108,7 +112,7 @@ public final class Roster {
         } else {
             silent.remove(member);
             changes.add(new Change(member, false));
-            endStep(() -> {});
+            endStep();
         }
     }
 

@@ -81,6 +81,9 @@ public final class ClusterManagerRuntime {
     /** Two gossip rounds. A request can arrive before the keys of its sender, and the reply needs that address. */
     private static final long ADDRESS_TIMEOUT_MILLIS = 2_000;
 
+    /** The same under {@code keep-messages}, for a member that is listed. By then, its request has timed out by default. */
+    private static final long LISTED_ADDRESS_TIMEOUT_MILLIS = 30_000;
+
     private static final long ADDRESS_POLL_MILLIS = 20;
 
     private final Vertx vertx;
@@ -125,7 +128,7 @@ public final class ClusterManagerRuntime {
         Environment environment = Environment.of(vertx);
         busBacklog =
                 BusBacklog.of(node.options().getMaxBusQueueBytes(), environment.maxHeapBytes(), environment::nanoTime);
-        busConnections = new BusConnections(vertx, busBacklog);
+        busConnections = new BusConnections(vertx, busBacklog, members);
         staleConnections = new EventBusReconnectTrigger(node.self(), busConnections::reconnect, controlKeys::setLater);
         maps = new MapReplicationRuntime(node, context, controlKeys, statusRecorder, this::onTick);
         announcements = tracker(Operation.REGISTRATION, ACKNOWLEDGEMENT_TIMEOUT, members::readers);
@@ -199,8 +202,11 @@ public final class ClusterManagerRuntime {
         NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
         NodeInternals.of(node).attach(BusUsage.Source.class, busBacklog);
         NodeInternals.of(node).attach(BusConnections.class, busConnections);
-        if (!node.options().getPauseTimeout().isZero() && busConnections.avoid(members.paused())) {
+        boolean keepsConsumers =
+                !node.options().getPauseTimeout().isZero() || node.options().isKeepMessages();
+        if (busConnections.avoidUnresponsive(keepsConsumers) && keepsConsumers) {
             members.keepPausedConsumers();
+            members.keepMessages(node.options().isKeepMessages());
         }
         NodeInternals.of(node).attach(Reachable.class, members::reachable);
         NodeInternals.of(node)
@@ -352,19 +358,20 @@ public final class ClusterManagerRuntime {
 
     /** {@return the event bus address of a member, after a short wait if it is not known yet} */
     public Future<NodeInfo> nodeInfo(String nodeId) {
-        return nodeInfo(nodeId, ADDRESS_TIMEOUT_MILLIS);
+        return nodeInfo(nodeId, 0);
     }
 
-    private Future<NodeInfo> nodeInfo(String nodeId, long remainingMillis) {
+    private Future<NodeInfo> nodeInfo(String nodeId, long waitedMillis) {
         return onContext(() ->
                         members.info(nodeId).filter(known -> members.roster().answersFor(nodeId)))
                 .compose(info -> {
                     if (info.isPresent()) {
                         return Future.succeededFuture(info.get());
                     }
-                    return remainingMillis > 0
+                    boolean isAwaited = members.keepsMessages() && members.isListed(nodeId);
+                    return waitedMillis < (isAwaited ? LISTED_ADDRESS_TIMEOUT_MILLIS : ADDRESS_TIMEOUT_MILLIS)
                             ? vertx.timer(ADDRESS_POLL_MILLIS)
-                                    .compose(later -> nodeInfo(nodeId, remainingMillis - ADDRESS_POLL_MILLIS))
+                                    .compose(later -> nodeInfo(nodeId, waitedMillis + ADDRESS_POLL_MILLIS))
                             : Future.failedFuture(
                                     new IllegalArgumentException("Cannot find the event bus address of member " + nodeId
                                             + ": it has left the cluster, or has not finished joining."
@@ -410,12 +417,21 @@ public final class ClusterManagerRuntime {
 
     // Vert.x removes a consumer before it notifies the manager, so messages in flight would be lost. This runs earlier.
     private Future<Void> drain() {
-        return runOnNode(access -> consumers.isEmpty() || members.present().size() < 2
-                ? Future.<Void>succeededFuture()
-                : CloseSteps.track(
-                        context,
-                        announce(access, EventBusReservedKeys.CLOSING, "", closing)
-                                .compose(known -> vertx.timer(DRAIN_MILLIS))));
+        return runOnNode(access -> {
+            endLongWaits();
+            return consumers.isEmpty() || members.present().size() < 2
+                    ? Future.<Void>succeededFuture()
+                    : CloseSteps.track(
+                            context,
+                            announce(access, EventBusReservedKeys.CLOSING, "", closing)
+                                    .compose(known -> vertx.timer(DRAIN_MILLIS)));
+        });
+    }
+
+    /** A verticle's {@code stop} may wait for a request or a map operation, and no setting may prolong a stop. */
+    private void endLongWaits() {
+        members.keepMessages(false);
+        maps.replica().setOperationTimeoutMillis(0);
     }
 
     /**
@@ -441,6 +457,7 @@ public final class ClusterManagerRuntime {
         isClosing |= isClose;
         if (!isLeaving) {
             isLeaving = true;
+            endLongWaits();
             controlKeys.setLater(EventBusReservedKeys.CLOSING, Optional.of(""));
         }
     }

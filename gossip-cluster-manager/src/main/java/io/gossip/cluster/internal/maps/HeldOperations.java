@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class HeldOperations {
-    /** It outlasts the time after which a member that makes no progress serves what it has. */
+    /** The shortest limit. It outlasts the time after which a member that makes no progress serves what it has. */
     static final long TIMEOUT_MILLIS = 8_000;
 
     /** Unlike a write whose replication timed out, the operation had no effect. */
@@ -60,12 +60,13 @@ final class HeldOperations {
         remove().start().run();
     }
 
-    void failOverdue() {
-        while (!queue.isEmpty() && runningMillis.getAsLong() - queue.element().sinceMillis() >= TIMEOUT_MILLIS) {
+    void failOverdue(long operationTimeoutMillis) {
+        long timeoutMillis = Math.max(TIMEOUT_MILLIS, operationTimeoutMillis);
+        while (!queue.isEmpty() && runningMillis.getAsLong() - queue.element().sinceMillis() >= timeoutMillis) {
             remove().fail()
                     .accept(new NotStartedException(
                             "Cannot use the map: this member was paused, and has not caught up with"
-                                    + " the others within " + TIMEOUT_MILLIS / 1_000
+                                    + " the others within " + timeoutMillis / 1_000
                                     + " s. The operation had no effect."
                                     + " Try it again, and check this member's GC pauses and its network"));
         }

@@ -308,7 +308,7 @@ public final class LocalReplicaMapAccess {
         while (!held.isEmpty() && maps.isUpToDate()) {
             held.startOldest();
         }
-        held.failOverdue();
+        held.failOverdue(maps.replica().operationTimeoutMillis());
     }
 
     private void start(Consumer<@Nullable ClusterAccess> task, Promise<?> result) {

@@ -123,6 +123,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(options, environment.maxHeapBytes());
         store = new LocalMapEntryStore(MapByteBudgetCalculator.mapBytes(options, environment.maxHeapBytes()));
         replica = new MapReplicator(node.self(), store, this, new SplittableRandom(environment.newRandomSeed()));
+        replica.setOperationTimeoutMillis(options.getOperationTimeout().toMillis());
         fallback = new MapToGossipFallbackCoordinator(
                 peer(members.self()), others, store, replica, this, this::fallbackBudgetBytes);
         announcer = new FallbackAnnouncer(node, controlKeys, replica, fallback, store.limitBytes());

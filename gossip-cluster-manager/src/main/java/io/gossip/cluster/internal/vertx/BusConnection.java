@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * messages are therefore held until the overdue ping is answered, on this socket or on a {@link SpareSocket} that then replaces it. No
  * message is written twice.
  *
+ * <p>Under {@code keep-messages}, a {@link PatientDialer} gets the socket, and no connection runs out of time while its member is silent.
+ *
  * <p><b>Threads:</b> thread-safe. The fields that are not volatile are confined to the context.
  */
 final class BusConnection {
@@ -89,6 +91,13 @@ final class BusConnection {
     private volatile Handler<Buffer> holder = pong -> {};
     private volatile boolean awaitsPong;
     private volatile long lastTrafficMillis;
+    private volatile @Nullable Buffer lastPing;
+    private volatile @Nullable PatientDialer patientDialer;
+
+    /** Whether only {@code keep-messages} has prevented an abort. A shutdown does not wait for such a connection. */
+    private volatile boolean isInOvertime;
+
+    private boolean wasMemberSilent;
     private @Nullable SpareSocket spare;
     private State state = State.IN_USE;
     private boolean isWatched;
@@ -132,9 +141,25 @@ final class BusConnection {
             // A proxy, because the interface differs between versions of Vert.x.
             opened.complete((NetSocket) Proxy.newProxyInstance(
                     NetSocket.class.getClassLoader(), new Class<?>[] {NetSocketInternal.class}, this::invoke));
-            dial().onComplete(this::connected, this::connectFailed);
+            firstSocket().onComplete(this::connected, this::connectFailed);
         });
         return opened.future();
+    }
+
+    private Future<NetSocket> firstSocket() {
+        Recipients recipients = client.recipients();
+        if (!recipients.keepsMessages() || !recipients.isListed(member)) {
+            return dial();
+        }
+        PatientDialer patient = new PatientDialer(
+                context, this::monotonicMillis, recipients, member, this::dialOnce, this::attemptFailed);
+        patientDialer = patient;
+        closed().onComplete(ended -> patient.cancel());
+        return patient.start();
+    }
+
+    private boolean isMemberSilent() {
+        return client.recipients().silent().contains(member);
     }
 
     @SuppressWarnings("unchecked") // the signatures of NetSocket
@@ -144,7 +169,7 @@ final class BusConnection {
             case "handler" -> {
                 holder = (Handler<Buffer>) arguments[0];
                 member = client.memberOf(holder);
-                account.allowBursts(client.dropsBodies() && !backlog.wasSilent(member));
+                account.allowBursts(client.dropsBodies() && !backlog.wasSilent(member) && !isMemberSilent());
                 yield proxy;
             }
             case "closeHandler" -> {
@@ -232,6 +257,7 @@ final class BusConnection {
     }
 
     private Future<Void> ping(Buffer frame) {
+        lastPing = frame.copy();
         synchronized (this) {
             holdIfPingOverdue();
             awaitsPong = true;
@@ -256,18 +282,26 @@ final class BusConnection {
         awaitsPong = false;
         account.allowBursts(client.dropsBodies());
         silentMillis = 0;
+        client.stalled().remove(member);
         holder.handle(pong);
+    }
+
+    private Future<NetSocket> dialOnce() {
+        Promise<NetSocket> dialed = context.promise();
+        dialer.get().onComplete(dialed);
+        return dialed.future();
     }
 
     /** A blocked consumer gets as much time for the TLS handshake as it would get without TLS. */
     private Future<NetSocket> dial() {
-        Promise<NetSocket> dialed = context.promise();
-        dialer.get().onComplete(dialed);
-        return dialed.future().recover(cause -> {
-            boolean isBlocked = cause instanceof SslHandshakeTimeoutException
-                    || cause.getCause() instanceof SslHandshakeTimeoutException;
-            return isBlocked && isOpen() && writer.isHeld() ? dial() : Future.failedFuture(cause);
-        });
+        return dialOnce()
+                .recover(
+                        cause -> isBlocked(cause) && isOpen() && writer.isHeld() ? dial() : Future.failedFuture(cause));
+    }
+
+    private static boolean isBlocked(Throwable cause) {
+        return cause instanceof SslHandshakeTimeoutException
+                || cause.getCause() instanceof SslHandshakeTimeoutException;
     }
 
     private boolean isOpen() {
@@ -310,14 +344,39 @@ final class BusConnection {
     }
 
     private void connectFailed(Throwable cause) {
-        if (isOpen()) {
-            client.logConnectFailure(member, cause);
+        if (cause instanceof ReplyException) {
+            client.logAbort(cause.getMessage() + " (" + account.bytes() + " bytes)");
+        } else {
+            attemptFailed(cause);
         }
         end(cause);
     }
 
+    private void attemptFailed(Throwable cause) {
+        if (isOpen() && !isBlocked(cause)) {
+            client.logConnectFailure(member, cause);
+            if (state == State.IN_USE) {
+                reportStall();
+            }
+        }
+    }
+
+    private void reportStall() {
+        client.stalled().add(member, context, this::dialOnce, lastPing);
+    }
+
+    /** Makes new messages use a new socket. Those that still wait for their first one stay ahead of them. */
+    void reconnect() {
+        PatientDialer patient = patientDialer;
+        if (patient != null && writer.socket() == null) {
+            context.runOnContext(now -> patient.restart());
+        } else {
+            retire();
+        }
+    }
+
     /** Makes new messages use another connection, and closes this one when it has delivered its own. */
-    void retire() {
+    private void retire() {
         client.forget(member, holder);
         advanceTo(State.RETIRED);
     }
@@ -325,7 +384,7 @@ final class BusConnection {
     /** Completes when the queued messages have been written or have failed. Closing the client would discard them. */
     Future<Void> shutDown() {
         advanceTo(State.SHUTTING_DOWN);
-        return account.bytes() == 0 || writer.socket() == null
+        return account.bytes() == 0 || writer.socket() == null || isInOvertime
                 ? Future.succeededFuture()
                 : CloseSteps.track(context, closed());
     }
@@ -360,16 +419,32 @@ final class BusConnection {
         silentMillis = writer.hasAdvanced() ? 0 : silentMillis + elapsedMillis;
         shutdownMillis += state == State.SHUTTING_DOWN ? elapsedMillis : 0;
         NetSocket socket = writer.socket();
+        if (isMemberSilent()) {
+            wasMemberSilent = socket != null;
+            silentMillis = socket == null ? 0 : silentMillis;
+        }
         if (state == State.IN_USE && silentMillis >= pingReplyMillis) {
             backlog.silent(member);
+            reportStall();
             retire();
         }
-        if (isOutOfTime()) {
+        boolean isOutOfTime = isOutOfTime();
+        isInOvertime = isOutOfTime && awaitsMember();
+        if ((isOutOfTime && !isInOvertime) || hasMemberLeft()) {
             abort();
         } else if (socket != null && account.bytes() == 0 && !awaitsPong) {
             socket.close(); // a pong to a closed socket would reset it, and discard the messages behind the ping
         }
         watch();
+    }
+
+    /** After the member's return, TCP can take as long again as the outage, so a full backlog does not cut the grace short. */
+    private boolean awaitsMember() {
+        return isOpen() && (isMemberSilent() || (wasMemberSilent && silentMillis - pingReplyMillis < GRACE_MILLIS));
+    }
+
+    private boolean hasMemberLeft() {
+        return wasMemberSilent && account.bytes() > 0 && !client.recipients().isListed(member);
     }
 
     private boolean isOutOfTime() {

@@ -27,7 +27,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -44,13 +43,17 @@ public final class BusConnections {
 
     private final Vertx vertx; // the return types of VertxInternal differ between versions
     private final BusBacklog backlog;
+    private final Recipients recipients;
+    private final StalledMembers stalled;
     private final RateLimitedLog warnings;
     private final List<BusConnection> open = new CopyOnWriteArrayList<>();
     private volatile @Nullable Client installed;
 
-    public BusConnections(Vertx vertx, BusBacklog backlog) {
+    public BusConnections(Vertx vertx, BusBacklog backlog, Recipients recipients) {
         this.vertx = vertx;
         this.backlog = backlog;
+        this.recipients = recipients;
+        this.stalled = new StalledMembers(recipients);
         this.warnings = new RateLimitedLog(LOG, Environment.of(vertx)::nanoTime, TimeUnit.SECONDS.toNanos(10));
     }
 
@@ -87,21 +90,23 @@ public final class BusConnections {
     }
 
     /**
-     * Makes the requests of a bus that has not started yet avoid the members in a thread-safe set.
+     * Makes the requests of a bus that has not started yet avoid silent, stalled and paused members.
      *
+     * @param isRequired whether a setting depends on it. Otherwise, the warning of {@link #install} suffices.
      * @return whether that is possible
      */
-    public boolean avoid(Set<String> paused) {
+    public boolean avoidUnresponsive(boolean isRequired) {
         if (!vertx.isClustered()) {
             return false;
         }
         try {
-            PauseAwareSelector.install(vertx.eventBus(), paused);
+            AvoidingSelector.install(
+                    vertx.eventBus(), List.of(recipients.silent(), stalled.nodeIds(), recipients.paused()));
             return true;
         } catch (ReflectiveOperationException | RuntimeException inaccessible) {
             LOG.log(
-                    Level.WARNING,
-                    "Cannot apply pause-timeout to the event bus, so a paused member gets requests for some seconds, and then"
+                    isRequired ? Level.WARNING : Level.DEBUG,
+                    "Cannot apply pause-timeout or keep-messages to the event bus, so a paused member gets requests for some seconds, and then"
                             + " misses publications. Use Vert.x 5.0 to 5.2 and, on the module path, add "
                             + EventBusPrivateFieldAccessor.ADD_OPENS + ". Cause: " + inaccessible);
             return false;
@@ -110,7 +115,8 @@ public final class BusConnections {
 
     /** Makes the next message to a member open a new connection. The old one delivers what it still can. */
     public void reconnect(String nodeId) {
-        open.stream().filter(connection -> connection.member().equals(nodeId)).forEach(BusConnection::retire);
+        stalled.remove(nodeId);
+        open.stream().filter(connection -> connection.member().equals(nodeId)).forEach(BusConnection::reconnect);
     }
 
     /**
@@ -167,6 +173,7 @@ public final class BusConnections {
                 return connection.open();
             }
             if (method.getName().equals("close")) {
+                stalled.close();
                 return Future.join(open.stream().map(BusConnection::shutDown).toList())
                         .transform(drained -> delegate.close());
             }
@@ -223,6 +230,14 @@ public final class BusConnections {
             if (bodies != null) {
                 bodies.drop(write);
             }
+        }
+
+        Recipients recipients() {
+            return recipients;
+        }
+
+        StalledMembers stalled() {
+            return stalled;
         }
 
         void logConnectFailure(String member, Throwable cause) {

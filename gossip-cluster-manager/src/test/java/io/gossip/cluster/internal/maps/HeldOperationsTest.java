@@ -39,7 +39,7 @@ class HeldOperationsTest {
     void aClearReportsARemovalThatWasNeverStartedRatherThanOneThatWasNotReplicated() {
         add("overdue");
         now = HeldOperations.TIMEOUT_MILLIS;
-        held.failOverdue();
+        held.failOverdue(0);
 
         Future<Void> clear = EventuallyConsistentMap.removeAll(
                 List.of("applied", "held").iterator(),
@@ -55,7 +55,7 @@ class HeldOperationsTest {
         now = 1;
         add("in time");
         now = HeldOperations.TIMEOUT_MILLIS;
-        held.failOverdue();
+        held.failOverdue(0);
         held.startOldest();
 
         assertThat(started).containsExactly("in time");

@@ -76,6 +76,7 @@ public final class MapReplicator {
     /** Imports are not forwarded, so they need an origin of their own to keep the forwarded writes free of gaps. */
     private final long importOrigin;
 
+    private long operationTimeoutMillis;
     private long lastWriteSequence;
     private long lastImportSequence;
     private boolean isReady;
@@ -115,6 +116,15 @@ public final class MapReplicator {
         this.lastTickWallMillis = environment.wallMillis();
         this.suspends = new SuspendDetector(lastTickMillis, lastTickWallMillis);
         this.clock = new RunningClock(TICK_MILLIS, lastTickMillis);
+    }
+
+    /** Sets {@code operation-timeout}, also for the operations that already wait. It is 0 at first. */
+    public void setOperationTimeoutMillis(long millis) {
+        operationTimeoutMillis = millis;
+    }
+
+    public long operationTimeoutMillis() {
+        return operationTimeoutMillis;
     }
 
     /** {@return the time for which this member has been running, without its pauses} */
@@ -437,7 +447,7 @@ public final class MapReplicator {
                 link.flush();
             }
         }
-        pending.complete(runningMillis());
+        pending.complete(runningMillis(), operationTimeoutMillis);
     }
 
     /** Forwards a removal like a write of this member, but with its original timestamp, so that later writes still win. */

@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A peer that is already known to be dead or unreachable gets no deadline. It stops being awaited with the first write
  * that it misses and not earlier, because it is the acknowledgement of that write that makes it awaited again.
+ *
+ * <p>A write that no peer has waits for its first copy. With an {@code operation-timeout}, it does so until the peers are dead or
+ * unreachable, and then succeeds as the writes behind it do.
  */
 final class WriteCompletionTracker {
     /** The time without an acknowledgement after which writes stop waiting for a peer. */
     static final long STALL_MILLIS = 1_000;
 
-    /** The time for which a write waits for its first remote copy when all ready peers have stalled. */
+    /** The wait for the first remote copy when all ready peers have stalled, unless {@code operation-timeout} is longer. */
     static final long FIRST_COPY_MILLIS = 5_000;
 
     /** The time for which a write waits for a peer that is slow but makes progress. */
@@ -49,13 +52,17 @@ final class WriteCompletionTracker {
     void add(VersionedMapEntry entry, long nowMillis, Consumer<WriteReplicationOutcome> callback) {
         boolean needsCopy = false;
         for (PeerAckAndBackoffState peer : peers) {
-            if (peer.isDead(nowMillis) || peer.isUnreachable(nowMillis)) {
+            if (isAbsent(peer, nowMillis)) {
                 peer.stopAwaiting();
             }
             needsCopy |= peer.isAwaited() && peer.isReady();
         }
         writes.add(new Write(entry.sequence(), entry.bytes(), nowMillis, needsCopy, callback));
         bytes += entry.bytes();
+    }
+
+    private static boolean isAbsent(PeerAckAndBackoffState peer, long nowMillis) {
+        return peer.isDead(nowMillis) || peer.isUnreachable(nowMillis);
     }
 
     long bytes() {
@@ -99,14 +106,15 @@ final class WriteCompletionTracker {
     }
 
     /** Completes the writes that have nothing left to wait for. */
-    void complete(long nowMillis) {
+    void complete(long nowMillis, long operationTimeoutMillis) {
         long confirmedByAll = Long.MAX_VALUE;
         for (PeerAckAndBackoffState peer : peers) {
             confirmedByAll = peer.isAwaited() ? Math.min(confirmedByAll, peer.confirmedSequence()) : confirmedByAll;
         }
         for (Write write = writes.peek(); write != null && write.sequence() <= confirmedByAll; write = writes.peek()) {
-            boolean lacksCopy = write.needsCopy() && lacksCopy(write);
-            if (lacksCopy && nowMillis - write.writtenAtMillis() < FIRST_COPY_MILLIS) {
+            boolean lacksCopy = write.needsCopy() && lacksCopy(write, operationTimeoutMillis > 0, nowMillis);
+            if (lacksCopy
+                    && nowMillis - write.writtenAtMillis() < Math.max(FIRST_COPY_MILLIS, operationTimeoutMillis)) {
                 return;
             }
             WriteReplicationOutcome outcome =
@@ -116,13 +124,13 @@ final class WriteCompletionTracker {
     }
 
     /** {@return whether no peer has the write, although one that was expected to take it is still a member} */
-    private boolean lacksCopy(Write write) {
+    private boolean lacksCopy(Write write, boolean excusesAbsent, long nowMillis) {
         boolean isExpected = false;
         for (PeerAckAndBackoffState peer : peers) {
             if (peer.hasWrite(write.sequence())) {
                 return false;
             }
-            isExpected |= peer.wasAwaited() && peer.isReady();
+            isExpected |= peer.wasAwaited() && peer.isReady() && !(excusesAbsent && isAbsent(peer, nowMillis));
         }
         return isExpected;
     }

@@ -15,31 +15,31 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@code send} and {@code request} choose a paused member only if no other has a consumer, while publications still go to it.
+ * Makes {@code send} and {@code request} choose a silent, stalled or paused member only if no other has a consumer, while publications still go to it.
  * Vert.x takes both from one list of consumers, so this class wraps the private node selector of the bus. It uses a proxy, because
  * Vert.x does not export that interface.
  *
  * <p><b>Threads:</b> thread-safe.
  */
-final class PauseAwareSelector {
+final class AvoidingSelector {
     private final Object delegate;
     private final Method selectForSend;
     private final Method selectForPublish;
-    private final Set<String> paused;
+    private final List<Set<String>> avoided;
     private final AtomicInteger turn = new AtomicInteger();
 
-    private PauseAwareSelector(Class<?> type, Object delegate, Set<String> paused) throws NoSuchMethodException {
+    private AvoidingSelector(Class<?> type, Object delegate, List<Set<String>> avoided) throws NoSuchMethodException {
         this.delegate = delegate;
         this.selectForSend = type.getMethod("selectForSend", String.class, Completable.class);
         this.selectForPublish = type.getMethod("selectForPublish", String.class, Completable.class);
-        this.paused = paused;
+        this.avoided = avoided;
     }
 
-    /** Wraps the selector of a bus that has not started yet. {@code paused} is a thread-safe view of Vert.x node ids. */
-    static void install(EventBus bus, Set<String> paused) throws ReflectiveOperationException {
+    /** Wraps the selector of a bus that has not started yet. {@code avoided} has thread-safe views of Vert.x node ids, the worst choice first. */
+    static void install(EventBus bus, List<Set<String>> avoided) throws ReflectiveOperationException {
         Field field = EventBusPrivateFieldAccessor.find(bus, "nodeSelector");
         Class<?> type = field.getType();
-        PauseAwareSelector selector = new PauseAwareSelector(type, field.get(bus), paused);
+        AvoidingSelector selector = new AvoidingSelector(type, field.get(bus), avoided);
         field.set(
                 bus,
                 Proxy.newProxyInstance(
@@ -50,7 +50,7 @@ final class PauseAwareSelector {
 
     @SuppressWarnings("unchecked") // the type of the parameter
     private @Nullable Object invoke(Method method, Object[] arguments) {
-        if (paused.isEmpty() || !method.equals(selectForSend)) {
+        if (avoidsNobody() || !method.equals(selectForSend)) {
             return call(method, arguments);
         }
         Completable<String> result = (Completable<String>) arguments[1];
@@ -61,8 +61,8 @@ final class PauseAwareSelector {
         call(selectForPublish, arguments[0], onAll);
         Completable<String> onChosen = (chosen, failure) -> {
             Iterable<String> all = consumers.get();
-            if (chosen != null && all != null && paused.contains(chosen)) {
-                result.succeed(runningOr(chosen, all));
+            if (chosen != null && all != null && avoided.stream().anyMatch(members -> members.contains(chosen))) {
+                result.succeed(bestOr(chosen, all));
             } else {
                 result.complete(chosen, failure);
             }
@@ -70,11 +70,25 @@ final class PauseAwareSelector {
         return call(selectForSend, arguments[0], onChosen);
     }
 
-    private String runningOr(String chosen, Iterable<String> all) {
-        List<String> running = StreamSupport.stream(all.spliterator(), false)
-                .filter(nodeId -> !paused.contains(nodeId))
-                .toList();
-        return running.isEmpty() ? chosen : running.get(Math.floorMod(turn.getAndIncrement(), running.size()));
+    private boolean avoidsNobody() {
+        for (int i = 0; i < avoided.size(); i++) {
+            if (!avoided.get(i).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private String bestOr(String chosen, Iterable<String> all) {
+        List<String> best = StreamSupport.stream(all.spliterator(), false).toList();
+        for (Set<String> members : avoided) {
+            List<String> others =
+                    best.stream().filter(nodeId -> !members.contains(nodeId)).toList();
+            best = others.isEmpty() ? best : others;
+        }
+        return best.isEmpty() || best.contains(chosen)
+                ? chosen
+                : best.get(Math.floorMod(turn.getAndIncrement(), best.size()));
     }
 
     /** The selector sends the message before it returns, so the sender must get the exceptions of that unchanged. */

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.vertx;
+
+import java.util.Set;
+
+/** What the connections of the event bus know about other members, by Vert.x node id. Thread-safe. */
+public interface Recipients {
+    /** {@return whether {@code keep-messages} applies} It ceases to when this member begins to close. */
+    boolean keepsMessages();
+
+    /** {@return whether {@code getNodes()} lists a member} */
+    boolean isListed(String nodeId);
+
+    /** {@return a view of the members that were declared dead, and whose messages are kept} One that is gone is unlisted first. */
+    Set<String> silent();
+
+    /** {@return a view of the paused members} */
+    Set<String> paused();
+}

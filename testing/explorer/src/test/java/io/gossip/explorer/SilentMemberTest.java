@@ -1,0 +1,363 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.KeyedBus;
+import io.gossip.common.internal.status.BusUsage;
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The event bus and the eventually consistent maps while a member is paused, cut off or lost. */
+@Tag("slow")
+class SilentMemberTest {
+    private static final long LIMIT = 2 << 20;
+
+    /** Without an earlier connection, the attempt to connect begins before the outage is detected. */
+    @ParameterizedTest
+    @CsvSource({"outage, 8, true", "outage, 55, true", "outage, 55, false", "own outage, 30, true", "pause, 30, true"})
+    void publicationsWaitForASilentMember(String kind, int seconds, boolean isConnected) {
+        run("0.7", trio -> {
+            List<Integer> received = trio.subscribe(trio.consumer);
+            trio.stream(isConnected ? 1 : 0, 4);
+            Fault fault = kind.equals("pause")
+                    ? trio.consumer.pause()
+                    : trio.cutOff(kind.equals("outage") ? trio.consumer : trio.sender);
+            trio.stream(seconds, 4);
+            assertThat(trio.sender.reachable()).hasSizeLessThan(3);
+            fault.end();
+            trio.stream(5, 4);
+
+            if (isConnected) {
+                trio.simulation.runUntil(() -> received.size() >= trio.writes.size(), ofSeconds(60));
+                assertThat(received).containsExactlyInAnyOrderElementsOf(trio.all());
+            } else {
+                assertThat(received).isEqualTo(trio.all());
+            }
+        });
+    }
+
+    @Test
+    void withoutTheSettingADeadMemberHasNoConsumers() {
+        run("0.6", trio -> {
+            trio.respond(trio.consumer);
+            trio.cutOff(trio.consumer);
+            trio.simulation.sleep(ofSeconds(5));
+
+            trio.assertFails(trio.request(), ReplyFailure.NO_HANDLERS);
+        });
+    }
+
+    @Test
+    void aRequestForALostMachineFailsAtNodeLeft() {
+        run("0.7", trio -> {
+            trio.respond(trio.consumer);
+            trio.consumer.host().powerOff();
+            trio.simulation.sleep(ofSeconds(5));
+            Future<String> request = trio.request();
+            trio.simulation.sleep(ofSeconds(50));
+            assertThat(request.isComplete()).isFalse();
+
+            trio.simulation.await(() -> trio.sender.manager().getNodes().size() == 2);
+
+            trio.assertFails(request, ReplyFailure.ERROR);
+            trio.assertFails(trio.request(), ReplyFailure.NO_HANDLERS);
+            assertThat(trio.queuedBytes()).isZero();
+        });
+    }
+
+    @Test
+    void aSuccessorAtTheSameAddressGetsNoMessageOfItsPredecessor() {
+        run("0.7", trio -> {
+            trio.subscribe(trio.consumer);
+            trio.consumer.host().powerOff();
+            trio.stream(9, 4);
+
+            Member successor = trio.fleet.launch(trio.consumer.host());
+            trio.simulation.await(successor.ready());
+            List<Integer> received = trio.subscribe(successor);
+            trio.simulation.sleep(ofSeconds(25));
+
+            assertThat(received).isEmpty();
+            assertThat(trio.writes).allMatch(Future::failed);
+        });
+    }
+
+    @Test
+    void aConsumerThatEndedDuringAnOutageDoesNotReturn() {
+        run("0.7", trio -> {
+            var consumer = trio.fleet.at(trio.consumer, vertx -> {
+                var registered = vertx.eventBus().consumer("work", job -> job.reply(""));
+                return registered.completion().map(registered);
+            });
+            trio.cutOff(trio.consumer).endAfter(ofSeconds(10));
+            trio.consumer.call(vertx -> consumer.unregister());
+            trio.simulation.sleep(ofSeconds(15));
+
+            trio.assertFails(trio.request(), ReplyFailure.NO_HANDLERS);
+        });
+    }
+
+    @Test
+    void theExcessIsRejectedAndEveryAcceptedMessageArrives() {
+        run("0.7", trio -> {
+            List<Integer> received = trio.subscribe(trio.consumer);
+            trio.stream(1, 4);
+            Fault outage = trio.cutOff(trio.consumer);
+            trio.stream(30, 200_000);
+
+            assertThat(trio.queuedBytes()).isBetween(LIMIT, 2 * LIMIT);
+            List<Integer> accepted = trio.all().stream()
+                    .filter(number -> !trio.writes.get(number).failed())
+                    .toList();
+            assertThat(trio.writes)
+                    .filteredOn(Future::failed)
+                    .isNotEmpty()
+                    .allSatisfy(write -> assertThat(write.cause())
+                            .isInstanceOf(ReplyException.class)
+                            .hasMessageContaining("max-bus-queue-bytes"));
+            outage.end();
+            trio.simulation.runUntil(() -> received.size() >= accepted.size(), ofSeconds(60));
+
+            assertThat(received).containsExactlyInAnyOrderElementsOf(accepted);
+        });
+    }
+
+    @Test
+    void keysAndRequestsLeaveALostMachineAsQuicklyAsWithoutTheSetting() {
+        assertNoSlower(trio -> {
+            for (Member member : List.of(trio.consumer, trio.third)) {
+                trio.respond(member);
+                trio.fleet.at(
+                        member,
+                        vertx -> KeyedBus.create(vertx, "keyed")
+                                .consumer(job -> job.reply(""))
+                                .completion());
+            }
+            KeyedBus keyed =
+                    trio.fleet.at(trio.sender, vertx -> Future.succeededFuture(KeyedBus.create(vertx, "keyed")));
+            trio.consumer.host().powerOff();
+            long lostNanos = trio.simulation.nowNanos();
+            trio.simulation.await(() -> trio.sender.reachable().size() == 2);
+            for (int i = 0; i < 20; i++) {
+                String key = "key" + i;
+                trio.fleet.at(trio.sender, vertx -> keyed.request(key, ""));
+                trio.simulation.await(trio.request());
+            }
+            return trio.simulation.nowNanos() - lostNanos;
+        });
+    }
+
+    /** The others are still live at the beginning of the stop, or already dead. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIsolatedMemberStopsAsQuicklyAsWithoutTheSettings(boolean isDetected) {
+        assertNoSlower(trio -> {
+            trio.respond(trio.consumer);
+            List<Future<?>> pending = new ArrayList<>();
+            trio.fleet.at(
+                    trio.sender,
+                    own -> own.deployVerticle(new VerticleBase() {
+                        @Override
+                        public Future<?> stop() {
+                            pending.add(isDetected ? vertx.eventBus().request("work", "") : put(vertx));
+                            return Future.join(pending).otherwiseEmpty();
+                        }
+                    }));
+            trio.cutOff(trio.sender);
+            trio.simulation.sleep(ofSeconds(isDetected ? 25 : 0));
+            pending.add(isDetected ? trio.request() : trio.sender.call(SilentMemberTest::put));
+            trio.simulation.sleep(ofSeconds(1));
+
+            long startNanos = trio.simulation.nowNanos();
+            trio.simulation.await(trio.sender.stop()::isComplete);
+            return trio.simulation.nowNanos() - startNanos;
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.6, link", "0.6, port", "0.6, application", "0.7, link"})
+    void requestsAvoidAStalledMemberUntilItHasRecovered(String defaults, String kind) {
+        run(defaults, trio -> {
+            trio.respond(trio.consumer);
+            trio.respond(trio.third);
+            Fault fault = switch (kind) {
+                case "link" ->
+                    trio.simulation.network().partition(List.of(trio.consumer.host()), List.of(trio.third.host()));
+                case "port" -> trio.consumer.host().block(Port.BUS);
+                default -> trio.consumer.stallApplication();
+            };
+            assertThat(trio.responders()).containsNull();
+            for (int i = 0; i < 3; i++) {
+                trio.simulation.sleep(ofSeconds(50));
+                assertThat(trio.responders()).containsOnly(trio.third.toString());
+            }
+
+            fault.end();
+            trio.simulation.sleep(ofSeconds(9));
+
+            assertThat(trio.responders()).containsOnly(trio.third.toString(), trio.consumer.toString());
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.7, 7", "0.7, 30", "0.6, 7"})
+    void aWriteOfAnIsolatedMemberWaitsOnlyWithAnOperationTimeout(String defaults, int seconds) {
+        run(defaults, trio -> {
+            trio.cutOff(trio.sender).endAfter(ofSeconds(seconds));
+            Future<Void> write = trio.sender.call(SilentMemberTest::put);
+            trio.simulation.sleep(ofSeconds(6));
+
+            if (defaults.equals("0.6")) {
+                assertThat(write.cause()).isInstanceOf(TimeoutException.class);
+            } else {
+                assertThat(write.isComplete()).isFalse();
+                trio.simulation.await(write);
+            }
+            trio.simulation.sleep(ofSeconds(seconds + 5));
+            assertThat(trio.fleet.size(trio.third, Fleet.SESSIONS)).isOne();
+        });
+    }
+
+    @Test
+    void aBlockedPeerPortDelaysAWriteOnlyUntilTheFallbackBegins() {
+        run("0.7", trio -> {
+            trio.fleet.data.forEach(member -> member.host().block(Port.PEER));
+            Future<Void> write = trio.sender.call(SilentMemberTest::put);
+            trio.simulation.sleep(ofSeconds(20));
+
+            assertThat(write.succeeded()).isTrue();
+            assertThat(trio.fleet.size(trio.third, Fleet.SESSIONS)).isOne();
+        });
+    }
+
+    private static Future<Void> put(Vertx vertx) {
+        return vertx.sharedData().getAsyncMap(Fleet.SESSIONS).compose(map -> map.put("key", "value"));
+    }
+
+    private static void assertNoSlower(ToLongFunction<Trio> nanos) {
+        AtomicLong before = new AtomicLong();
+        run("0.6", trio -> before.set(nanos.applyAsLong(trio)));
+        run(
+                "0.7",
+                trio -> assertThat(nanos.applyAsLong(trio))
+                        .isLessThan(before.get() + ofMillis(200).toNanos()));
+    }
+
+    private static void run(String defaults, Consumer<Trio> body) {
+        Fleet.run(1, fleet -> {
+            fleet.options
+                    .setDefaults(defaults)
+                    .setExpectedMembers(null)
+                    .setBusPort(7282)
+                    .setMaxBusQueueBytes(LIMIT);
+            fleet.start(3, 0);
+            body.accept(new Trio(fleet));
+        });
+    }
+
+    private static final class Trio {
+        final Fleet fleet;
+        final Simulation simulation;
+        final Member sender;
+        final Member consumer;
+        final Member third;
+        final List<Future<Void>> writes = new ArrayList<>();
+
+        Trio(Fleet fleet) {
+            this.fleet = fleet;
+            simulation = fleet.simulation;
+            sender = fleet.data.get(0);
+            consumer = fleet.data.get(1);
+            third = fleet.data.get(2);
+        }
+
+        Fault cutOff(Member member) {
+            return simulation.network().partition(List.of(member.host()));
+        }
+
+        List<Integer> subscribe(Member member) {
+            List<Integer> numbers = new ArrayList<>();
+            fleet.at(
+                    member,
+                    vertx -> vertx.eventBus()
+                            .<Buffer>consumer(
+                                    "news",
+                                    message -> numbers.add(message.body().getInt(0)))
+                            .completion());
+            return numbers;
+        }
+
+        void stream(int seconds, int bytes) {
+            for (int i = 0; i < 4 * seconds; i++) {
+                Buffer body = Buffer.buffer(new byte[bytes]).setInt(0, writes.size());
+                writes.add(
+                        sender.call(vertx -> vertx.eventBus().publisher("news").write(body)));
+                simulation.sleep(ofMillis(250));
+            }
+        }
+
+        List<Integer> all() {
+            return IntStream.range(0, writes.size()).boxed().toList();
+        }
+
+        void respond(Member member) {
+            fleet.at(
+                    member,
+                    vertx -> vertx.eventBus()
+                            .consumer("work", job -> job.reply(member.toString()))
+                            .completion());
+        }
+
+        Future<String> request() {
+            return sender.call(vertx -> vertx.eventBus()
+                    .<String>request("work", "", new DeliveryOptions().setSendTimeout(120_000))
+                    .map(Message::body));
+        }
+
+        /** {@return who has answered each of some requests within a second; null for nobody} */
+        List<String> responders() {
+            List<Future<String>> requests =
+                    IntStream.range(0, 6).mapToObj(i -> request()).toList();
+            simulation.sleep(ofSeconds(1));
+            return requests.stream().map(Future::result).toList();
+        }
+
+        void assertFails(Future<?> request, ReplyFailure type) {
+            simulation.sleep(ofMillis(200));
+            assertThat(request.cause())
+                    .isInstanceOfSatisfying(
+                            ReplyException.class,
+                            failure -> assertThat(failure.failureType()).isEqualTo(type));
+        }
+
+        long queuedBytes() {
+            return BusUsage.of(Objects.requireNonNull(sender.node())).queuedBytes();
+        }
+    }
+}
