@@ -46,6 +46,7 @@ class ManualExamplesTest {
             import io.vertx.core.buffer.*;
             import io.vertx.core.http.*;
             import io.vertx.core.json.*;
+            import io.vertx.ext.auth.User;
             import io.vertx.ext.bridge.*;
             import io.vertx.ext.healthchecks.*;
             import io.vertx.ext.web.*;

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A request that changes nothing undoes nothing, and only rarely renews the session. A session therefore expires up to
  *       5 % late, and {@link Session#lastAccessed()} is the time of the last change or renewal.
  *   <li>Parallel changes of different attributes all last.
+ *   <li>{@link Session#destroy()} takes effect without a flush.
+ *   <li>With {@code lenient-sessions}, the last of two changes of an attribute wins. In an eventually consistent map, parallel
+ *       logins then each get a session, and these end together.
  * </ul>
  *
  * <p>{@code docs/guides/sessions-and-maps.md} has the limits. No argument may be null.
@@ -114,7 +117,7 @@ public final class GossipSessionStore implements SessionStore {
         return sessions.get(Objects.requireNonNull(id, "id"));
     }
 
-    /** Ends a session for good. */
+    /** Ends a session for good. Given the {@link Session#oldId()} of a session, it also stores that under its new id. */
     @Override
     public Future<Void> delete(String id) {
         return sessions.delete(Objects.requireNonNull(id, "id"));
@@ -123,7 +126,7 @@ public final class GossipSessionStore implements SessionStore {
     /**
      * Stores the changes of a session that a store of this class and map has created or loaded. The future fails as a write to the map
      * does. It fails with {@link IllegalStateException} if a changed session has ended, or if a parallel request has given one of
-     * the changed attributes another value.
+     * the changed attributes another value. With {@code lenient-sessions}, the latter applies only to removals and to vertx-web's user.
      */
     @Override
     public Future<Void> put(Session session) {

@@ -83,6 +83,11 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implement
     }
 
     @Override
+    public boolean isFull(Throwable failure) {
+        return failure instanceof StateLimitException;
+    }
+
+    @Override
     public Future<byte @Nullable []> removeBytes(String key) {
         return data.submitBriefly(new Put(Condition.ALWAYS, name, key, null, null, NO_EXPIRY), PutResult::previous)
                 .<byte @Nullable []>map(RaftMap::binary);

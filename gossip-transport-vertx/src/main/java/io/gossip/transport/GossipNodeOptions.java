@@ -789,6 +789,24 @@ public class GossipNodeOptions {
         return set(MAX_MAP_BYTES, value);
     }
 
+    /** {@return whether the session store accepts parallel logins, and lets the last change of an attribute win} */
+    public boolean isLenientSessions() {
+        return values.get(LENIENT_SESSIONS);
+    }
+
+    /**
+     * Sets whether {@code GossipSessionStore} accepts parallel logins, as of a double click, and lets the last of two parallel
+     * changes of an attribute win without an error. Otherwise, the later request fails to store its session.
+     *
+     * <p>Only the cluster manager uses this option. A change needs a restart.
+     *
+     * @param value false by default. The {@linkplain #setDefaults defaults} 0.7 select true.
+     * @return these options
+     */
+    public GossipNodeOptions setLenientSessions(boolean value) {
+        return set(LENIENT_SESSIONS, value);
+    }
+
     /** {@return the limit in bytes on the event bus messages that wait for other members, or null for the default} */
     public @Nullable Long getMaxBusQueueBytes() {
         return values.find(MAX_BUS_QUEUE_BYTES);

@@ -342,6 +342,18 @@ public final class NodeOptionTable {
                             + "writes that add data fail. A higher limit needs more heap on every member.")
             .fixed();
 
+    static final Option<Boolean> LENIENT_SESSIONS = OPTIONS.define(LIMITS, "lenientSessions", Form.truth())
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(false)
+            .defaultSince("0.7", true)
+            .defaultText("false; from defaults=0.7 on, true")
+            .description(
+                    "Whether GossipSessionStore accepts parallel logins, and lets the last change of an attribute win.")
+            .guidance(
+                    "Without it, the later request fails to store its session, so a double click loses the login. With it, "
+                            + "the earlier of two changes is overwritten without an error.")
+            .fixed();
+
     static final Option<Long> MAX_BUS_QUEUE_BYTES = OPTIONS.define(
                     LIMITS, "maxBusQueueBytes", Form.bytes(1L << 20, 1L << 40))
             .scopes(CLUSTER_MANAGER)

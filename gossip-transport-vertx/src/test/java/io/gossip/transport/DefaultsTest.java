@@ -44,6 +44,7 @@ class DefaultsTest {
                 .containsExactlyInAnyOrderElementsOf("""
                         defaults=0.7
                         keep-messages=true
+                        lenient-sessions=true
                         operation-timeout=60000
                         """.lines().toList());
     }

@@ -85,6 +85,7 @@ class GossipNodeOptionsTest {
             .put("singletonMaxBlockedTimeMillis", 24_000L)
             .put("bootstrapTimeoutMillis", "never")
             .put("startHold", "seeds")
+            .put("lenientSessions", true)
             .put("exitHandover", true)
             .put("keepVote", true)
             .put("bootstrapWaitMillis", 31_000L)

@@ -44,7 +44,11 @@ final class Shop {
     }
 
     static void run(Kind kind, Consumer<GossipNodeOptions> settings, Consumer<Shop> body) {
-        Fleet.run(Long.getLong("gossip.seed", 1), fleet -> {
+        run(Long.getLong("gossip.seed", 1), kind, settings, body);
+    }
+
+    static void run(long seed, Kind kind, Consumer<GossipNodeOptions> settings, Consumer<Shop> body) {
+        Fleet.run(seed, fleet -> {
             settings.accept(fleet.options.setExpectedMembers(kind == Kind.EVENTUAL ? null : 2));
             int workers = kind == Kind.EVENTUAL ? 0 : 1;
             fleet.start(3 - workers, workers);

@@ -16,6 +16,9 @@ public interface BinaryMap {
     /** Writes a value if the current one is the expected one, and returns the one that it found. It refuses a value that is too large to be exchanged again. */
     Future<byte @Nullable []> compareAndExchange(String key, byte @Nullable [] expected, byte[] value, long ttlMillis);
 
+    /** {@return whether a write has failed for lack of space, and certainly had no effect} */
+    boolean isFull(Throwable failure);
+
     /** Removes a value, and returns it. */
     Future<byte @Nullable []> removeBytes(String key);
 

@@ -93,7 +93,11 @@ final class ClusterSerializableCodec {
         try {
             return ApplicationClassLoading.callWith(loader, () -> {
                 ClusterSerializable object = (ClusterSerializable) constructor.newInstance();
-                object.readFromBuffer(0, content);
+                if (className.equals(UnreadableSessions.SESSION_CLASS)) {
+                    BoundedBuffer.read(content, bounded -> object.readFromBuffer(0, bounded));
+                } else {
+                    object.readFromBuffer(0, content);
+                }
                 return object;
             });
         } catch (Exception | LinkageError | StackOverflowError failure) {

@@ -69,13 +69,35 @@ record ConsistentSessions(AsyncMap<?, ?> map, BinaryMap values, LongSupplier wal
     }
 
     @Override
-    public Future<Void> end(String id) {
-        return take(id).mapEmpty();
+    public Future<@Nullable Row> create(String id, byte[] value, long ttlMillis, int freedBytes) {
+        return update(id, null, ttlMillis, current -> current == null ? value : null);
     }
 
     @Override
-    public Future<byte @Nullable []> take(String id) {
-        return values.removeBytes(writeForLookup(id));
+    public boolean isFull(Throwable failure) {
+        return values.isFull(failure);
+    }
+
+    @Override
+    public Future<Void> end(String id) {
+        return values.removeBytes(writeForLookup(id)).mapEmpty();
+    }
+
+    @Override
+    public Future<Void> revoke(String id) {
+        return end(id);
+    }
+
+    /** A removal leaves no trace that would tell a parallel login from a logout, so only the first login succeeds. */
+    @Override
+    public Future<Move> take(String id, @Nullable Login login) {
+        return values.removeBytes(writeForLookup(id))
+                .map(last -> new Move(last, false, Future.succeededFuture(), Future.succeededFuture(false)));
+    }
+
+    @Override
+    public int writer() {
+        return 0;
     }
 
     @Override

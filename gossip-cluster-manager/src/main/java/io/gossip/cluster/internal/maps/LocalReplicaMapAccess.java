@@ -169,6 +169,16 @@ public final class LocalReplicaMapAccess {
      */
     <T extends @Nullable Object> Future<T> write(
             QualifiedMapKey key, long valueBytes, Supplier<@Nullable VersionedMapEntry> prepare, Outcome<T> outcome) {
+        return write(key, valueBytes, false, prepare, outcome);
+    }
+
+    /** Writes an entry. One that has moved takes the space of a removed one, so a full map admits it. */
+    <T extends @Nullable Object> Future<T> write(
+            QualifiedMapKey key,
+            long valueBytes,
+            boolean hasMoved,
+            Supplier<@Nullable VersionedMapEntry> prepare,
+            Outcome<T> outcome) {
         Promise<T> result = callbacks.promise();
         if (key.length() > MAX_KEY_CHARS) {
             result.complete(); // no such key can exist
@@ -179,7 +189,7 @@ public final class LocalReplicaMapAccess {
         submit(
                 access -> {
                     try {
-                        apply(key, prepare, outcome, access, result);
+                        apply(key, hasMoved, prepare, outcome, access, result);
                     } finally {
                         queuedWrites.decrementAndGet(bucket);
                     }
@@ -192,6 +202,7 @@ public final class LocalReplicaMapAccess {
 
     private <T extends @Nullable Object> void apply(
             QualifiedMapKey key,
+            boolean hasMoved,
             Supplier<@Nullable VersionedMapEntry> prepare,
             Outcome<T> outcome,
             @Nullable ClusterAccess access,
@@ -207,7 +218,7 @@ public final class LocalReplicaMapAccess {
             complete(result, outcome.of(previous, null), null);
             return;
         }
-        admit(entry, replica);
+        admit(entry, hasMoved, replica);
         Future<Void> published =
                 access != null && maps.fallback().isActive() ? publish(entry, access) : Future.succeededFuture();
         replica.write(entry, replication -> {
@@ -217,8 +228,11 @@ public final class LocalReplicaMapAccess {
         });
     }
 
-    private void admit(VersionedMapEntry entry, MapReplicator replica) {
-        if (!replica.fits(entry)) {
+    private void admit(VersionedMapEntry entry, boolean hasMoved, MapReplicator replica) {
+        boolean fits = hasMoved
+                ? LocalMapEntryStore.isWithinCapacity(maps.store().bytes() + entry.bytes(), replica.limitBytes())
+                : replica.fits(entry);
+        if (!fits) {
             statusRecorder.rejectedWrite(maps.store().growth(entry));
             throw new MapFullException("Cannot write " + entry.key() + " (" + entry.bytes() + " bytes): the maps hold "
                     + maps.store().bytes() + " bytes, and the limit is " + replica.limitBytes()

@@ -97,6 +97,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private boolean hadEvent;
     private volatile boolean wasRead;
     private volatile boolean mayLag;
+    private volatile int position;
     private volatile long upToDateUntilMillis = Long.MIN_VALUE;
     private volatile long upToDateUntilWallMillis = Long.MIN_VALUE;
 
@@ -146,7 +147,8 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                             Capabilities.with(
                                     access.get(ReservedKeys.CAN),
                                     ReplicationGossipKeys.SYNC_CAPABILITY,
-                                    ReplicationGossipKeys.FLOORS_CAPABILITY));
+                                    ReplicationGossipKeys.FLOORS_CAPABILITY,
+                                    ReplicationGossipKeys.SIBLINGS_CAPABILITY));
                     return controlKeys.set(
                             access,
                             ReplicationGossipKeys.ENDPOINT_KEY,
@@ -245,10 +247,13 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     }
 
     private void updatePeers() {
-        replica.setLivePeers(others.stream()
+        Set<NodeIdentity> live = others.stream()
                 .filter(member -> member.isPresent() && member.replicates())
                 .map(GossipedReplicationPeerInfo::identity)
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet());
+        position = (int)
+                live.stream().filter(peer -> peer.compareTo(node.self()) < 0).count();
+        replica.setLivePeers(live);
         others.stream()
                 .filter(GossipedReplicationPeerInfo::isReady)
                 .forEach(member -> replica.peerIsReady(member.identity(), member.limitBytes()));
@@ -446,6 +451,11 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** {@return whether the writes of a live member may arrive late, as of the last tick; from any thread} */
     boolean mayLag() {
         return mayLag;
+    }
+
+    /** {@return this member's position among the live data members; from any thread} */
+    int position() {
+        return position;
     }
 
     public boolean isReady() {

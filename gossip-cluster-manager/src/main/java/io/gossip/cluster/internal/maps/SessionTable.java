@@ -24,6 +24,22 @@ public interface SessionTable {
      */
     record Row(byte[] bytes, long remainingMillis) {}
 
+    /** A new id under which an anonymous session gets a user. */
+    record Login(String id, long timeoutMillis) {
+        /** The request must have seen the session this recently, which is well within the life of a tombstone. */
+        public static final long MAX_MILLIS = 60_000;
+    }
+
+    /**
+     * The end of an old id.
+     *
+     * @param last its last value; null if something else has ended it
+     * @param mayCopy whether that was a parallel login, so that this one may store what it has loaded
+     * @param acknowledged completes when the other members know
+     * @param isRevoked whether a logout had arrived by then; it never fails
+     */
+    record Move(byte @Nullable [] last, boolean mayCopy, Future<Void> acknowledged, Future<Boolean> isRevoked) {}
+
     /** Computes a write. It may run on the node's event loop and more than once, and throws to fail the update. */
     interface Edit {
         /** {@return the new value, or null to write nothing} */
@@ -63,11 +79,27 @@ public interface SessionTable {
      */
     Future<@Nullable Row> update(String id, byte @Nullable [] likely, long ttlMillis, Edit edit);
 
-    /** Ends a session for good. */
+    /**
+     * Writes the first value of an id, and returns what {@link #update} does.
+     *
+     * @param freedBytes the length of the value that {@link #take} has removed for it, or 0
+     */
+    Future<@Nullable Row> create(String id, byte[] value, long ttlMillis, int freedBytes);
+
+    /** {@return whether a creation has failed for lack of space, so that a smaller one may follow} */
+    boolean isFull(Throwable failure);
+
+    /** Ends a session for good, with those of parallel logins. */
     Future<Void> end(String id);
 
-    /** Ends a session that gets a new id, and returns its last value; null if something else has ended it. */
-    Future<byte @Nullable []> take(String id);
+    /** Ends a new id that came too late. Ending its siblings too would defeat a password change in one of them. */
+    Future<Void> revoke(String id);
+
+    /** Ends a session that gets a new id, with those of parallel logins. It completes when the id has ended at this member. */
+    Future<Move> take(String id, @Nullable Login login);
+
+    /** {@return a number that differs between the members whose writes can be concurrent} */
+    int writer();
 
     /** Ends all sessions. */
     Future<Void> clear();

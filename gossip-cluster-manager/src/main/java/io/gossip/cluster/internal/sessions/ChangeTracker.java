@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> guarded by its session.
  */
 final class ChangeTracker {
-    /** Serializing this attribute detaches it from the request, after which it shows an earlier user, or none. */
-    private static final String USER_HOLDER = "__vertx.userHolder";
-
     private static final class Known {
         final Object object;
         final ByteBuffer form;
@@ -47,15 +44,45 @@ final class ChangeTracker {
         objects.forEach((name, object) -> known.put(name, new Known(object, Objects.requireNonNull(value.form(name)))));
     }
 
+    /** Two copies of a custom object can serialize differently, as a hash set may, so it is compared with its own earlier form. */
     void expose(String name) {
         Known attribute = known.get(name);
-        if (attribute != null) {
-            attribute.isExposed = true;
+        if (attribute == null || attribute.isExposed) {
+            return;
+        }
+        attribute.isExposed = true;
+        if (AttributeCodec.isCustom(name, attribute.form)) {
+            try {
+                attribute.unchanged = AttributeCodec.write(name, attribute.object);
+            } catch (IllegalArgumentException notWritable) {
+                attribute.unchanged = attribute.form; // the flush reports it
+            }
         }
     }
 
     void exposeAll() {
-        areAllExposed = true;
+        if (!areAllExposed) {
+            areAllExposed = true;
+            known.keySet().forEach(this::expose);
+        }
+    }
+
+    /** Replaces a value that has lost a conflict with the winner, unless the application has changed it again. */
+    void adopt(Change correction, @Nullable Object winner, Map<String, Object> objects) {
+        String name = correction.name();
+        Object object = objects.get(name);
+        if (object != null) {
+            compare(name, object);
+        }
+        Known own = object == null ? null : known.get(name);
+        if (!Objects.equals(own == null ? null : own.form, correction.before())) {
+            return;
+        }
+        objects.compute(name, (same, loser) -> winner);
+        known.compute(
+                name,
+                (same, loser) -> winner == null ? null : new Known(winner, Objects.requireNonNull(correction.after())));
+        expose(name);
     }
 
     /** {@return the changes since the last call that returned, oldest first} */
@@ -73,7 +100,7 @@ final class ChangeTracker {
     private void compare(String name, Object object) {
         Known before = known.get(name);
         Known same = before != null && before.object == object ? before : null;
-        if (same != null && !(isMutable(object) && (areAllExposed || same.isExposed))) {
+        if (same != null && !(isMutable(object) && same.isExposed)) {
             return;
         }
         ByteBuffer form = AttributeCodec.write(name, object);
@@ -82,7 +109,7 @@ final class ChangeTracker {
         }
         SessionSerialization.checkReadable(object);
         Known after = new Known(object, form);
-        after.unchanged = name.equals(USER_HOLDER) ? AttributeCodec.write(name, object) : form;
+        after.unchanged = name.equals(AttributeCodec.USER_HOLDER) ? AttributeCodec.write(name, object) : form;
         after.isExposed = true;
         known.put(name, after);
         if (before == null || !form.equals(before.form)) {
@@ -95,7 +122,7 @@ final class ChangeTracker {
             return true;
         }
         if (attribute.unchanged == null) { // reading alone can change the form, such as 1.50 to 1.5 in JSON
-            attribute.unchanged = AttributeCodec.write(name, AttributeCodec.read(attribute.form));
+            attribute.unchanged = AttributeCodec.write(name, AttributeCodec.read(name, attribute.form));
         }
         return form.equals(attribute.unchanged);
     }

@@ -2,16 +2,21 @@
 package io.gossip.cluster.internal.sessions;
 
 import io.gossip.cluster.internal.maps.SessionTable;
+import io.gossip.cluster.internal.maps.SessionTable.Login;
+import io.gossip.cluster.internal.maps.SessionTable.Move;
 import io.gossip.cluster.internal.maps.SessionTable.Row;
 import io.gossip.cluster.internal.maps.store.SessionFormat;
 import io.gossip.cluster.internal.maps.store.SessionValue;
 import io.gossip.cluster.internal.maps.store.SessionValue.Change;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the first write under an id may create the entry. All others need a live one, so nothing brings back a session
  * that has ended. A new id gets the last value of the old one, and so keeps the changes of parallel requests.
+ *
+ * <p>After a conflict, each flush fails until the application has made another change, because vertx-web repeats a failed flush by
+ * itself. A conflict over the user is permanent.
  *
  * <p><b>Threads:</b> its session runs one operation at a time.
  */
@@ -32,7 +40,14 @@ final class SessionWriter {
     /** The id under which the session is or may be stored; null if the next write creates it. */
     private volatile @Nullable String storedId;
 
-    private boolean isDiscarded;
+    /** From the values that have lost a conflict to those that have won it. */
+    private final List<Change> corrections = new ArrayList<>();
+
+    /** The length of the value that the old id had. */
+    private int freedBytes;
+
+    private boolean hasLost;
+    private boolean isRevoked;
     private boolean isCreationConfirmed = true;
 
     /** The stored value that was seen last; null for a new session. */
@@ -60,46 +75,90 @@ final class SessionWriter {
         return id.equals(storedId);
     }
 
-    /** Forgets the content of a destroyed session. */
-    void discard() {
-        isDiscarded = storedId != null;
-        unconfirmed.clear();
-        seen = null;
-        seenValue = null;
+    List<Change> takeCorrections() {
+        List<Change> taken = List.copyOf(corrections);
+        corrections.clear();
+        return taken;
     }
 
-    /** Ends the stored session if it was destroyed, or has another id than the given one. */
+    Future<Void> end(Sessions sessions) {
+        String id = storedId;
+        return id == null ? Future.succeededFuture() : sessions.table().end(id);
+    }
+
+    /** Ends the stored session if it has another id than the given one, and keeps its value for a later write. */
     Future<Void> leaveOldId(Sessions sessions, String id) {
         String old = storedId;
-        if (old == null || (old.equals(id) && !isDiscarded)) {
-            return Future.succeededFuture();
-        }
-        if (isDiscarded) {
-            return sessions.table().end(old).compose(ended -> left(null));
-        }
-        return sessions.table().take(old).compose(last -> last == null ? Future.succeededFuture() : left(last));
-    }
-
-    private Future<Void> left(byte @Nullable [] last) {
-        storedId = null;
-        isDiscarded = false;
-        seen = last;
-        seenValue = SessionFormat.decode(last);
-        return Future.succeededFuture();
+        return old == null || old.equals(id)
+                ? Future.succeededFuture()
+                : move(sessions, old, null, Future::succeededFuture);
     }
 
     Future<Void> store(Sessions sessions, String id, List<Change> changes, ClassLoader loader) {
+        if (isRevoked) {
+            return revoke(sessions);
+        }
         for (Change change : changes) {
             unconfirmed.merge(
                     change.name(), change, (first, next) -> new Change(first.name(), first.before(), next.after()));
         }
-        if (isStoredAs(id) && unconfirmed.isEmpty() && sessions.nowMillis() - seenAtMillis < freshMillis) {
+        hasLost &= changes.isEmpty() && isStoredAs(id);
+        if (isStoredAs(id) && !hasLost && unconfirmed.isEmpty() && sessions.nowMillis() - seenAtMillis < freshMillis) {
             return Future.succeededFuture();
         }
-        return leaveOldId(sessions, id)
-                .compose(left -> storedId == null || isStoredAs(id)
-                        ? attempt(sessions, id, loader, MAX_ATTEMPTS)
-                        : Future.failedFuture(ended()));
+        String old = storedId;
+        Supplier<Future<Void>> write = () -> attempt(sessions, id, loader, MAX_ATTEMPTS);
+        return old == null || old.equals(id)
+                ? write.get()
+                : move(sessions, old, isLogin(sessions) ? new Login(id, timeoutMillis) : null, write);
+    }
+
+    /** A session with a user is never copied, or a stolen cookie would survive the new id of a password change. */
+    private boolean isLogin(Sessions sessions) {
+        Change user = unconfirmed.get(AttributeCodec.USER_HOLDER);
+        return sessions.acceptsParallelLogins()
+                && user != null
+                && AttributeCodec.hasUser(user.after())
+                && !AttributeCodec.hasUser(user.before())
+                && seenValue != null
+                && !AttributeCodec.hasUser(seenValue.form(AttributeCodec.USER_HOLDER))
+                && sessions.nowMillis() - seenAtMillis < Login.MAX_MILLIS;
+    }
+
+    /** Writes the new id as soon as the old one has ended here, and ends it again if a logout was on its way. */
+    private Future<Void> move(Sessions sessions, String old, @Nullable Login login, Supplier<Future<Void>> write) {
+        return sessions.table().take(old, login).compose(move -> {
+            byte[] last = move.last();
+            if (last != null) {
+                seen = last;
+                seenValue = SessionFormat.decode(last);
+            } else if (!move.mayCopy()) {
+                return move.acknowledged().compose(all -> Future.failedFuture(new Ended()));
+            }
+            storedId = null;
+            freedBytes = last == null ? 0 : last.length;
+            Future<Void> stored = write.get();
+            return stored.transform(any -> confirm(sessions, move)).compose(confirmed -> stored);
+        });
+    }
+
+    private Future<Void> confirm(Sessions sessions, Move move) {
+        return move.isRevoked()
+                .compose(revoked -> revoked ? revoke(sessions) : move.acknowledged())
+                .recover(failure -> {
+                    isCreationConfirmed = false; // so that the next flush cannot succeed without a write
+                    freshMillis = 0;
+                    return Future.failedFuture(failure);
+                });
+    }
+
+    private Future<Void> revoke(Sessions sessions) {
+        isRevoked = true;
+        String id = storedId;
+        return (id == null ? Future.<Void>succeededFuture() : sessions.table().revoke(id)).compose(gone -> {
+            storedId = null;
+            return Future.failedFuture(new Ended());
+        });
     }
 
     private Future<Void> attempt(Sessions sessions, String id, ClassLoader loader, int attemptsLeft) {
@@ -125,7 +184,7 @@ final class SessionWriter {
                 .read(bytes.length, loader, () -> AttributeCodec.readSession(bytes, new HashMap<>()))
                 .compose(value -> {
                     seenValue = value;
-                    return value == null ? Future.failedFuture(ended()) : Future.succeededFuture();
+                    return value == null ? Future.failedFuture(new Ended()) : Future.succeededFuture();
                 });
     }
 
@@ -133,7 +192,10 @@ final class SessionWriter {
     private final class Write {
         private final Sessions sessions;
         private final String id;
-        private final List<Change> changes = List.copyOf(unconfirmed.values());
+        private final List<Change> changes = hasLost ? List.of() : List.copyOf(unconfirmed.values());
+        private final long ttlMillis = SessionTable.lifetimeMillis(timeoutMillis);
+        private List<Change> accepted = changes;
+        private List<Change> lost = List.of();
         private @Nullable SessionValue written;
         private byte @Nullable [] writtenBytes;
 
@@ -144,38 +206,60 @@ final class SessionWriter {
 
         /** {@return false if it met a value that must be decoded first} */
         Future<Boolean> start() {
-            long ttlMillis = SessionTable.lifetimeMillis(timeoutMillis);
             if (storedId != null) {
                 return sessions.table().update(id, seen, ttlMillis, this::edit).map(this::finish);
             }
-            byte[] first = applyTo(
-                    seenValue != null
-                            ? seenValue
-                            : SessionValue.of(new SessionValue.Header(id, timeoutMillis, 0, 0), 0, Map.of()));
+            SessionValue moved = seenValue;
+            return create(
+                            moved != null
+                                    ? moved
+                                    : SessionValue.of(new SessionValue.Header(id, timeoutMillis, 0, 0), 0, Map.of()))
+                    .recover(failure -> moved != null && sessions.table().isFull(failure)
+                            ? keep(moved).transform(kept -> Future.failedFuture(failure))
+                            : Future.failedFuture(failure))
+                    .map(this::finish);
+        }
+
+        private Future<@Nullable Row> create(SessionValue base) {
+            byte[] first = applyTo(base);
             storedId = id;
             seen = first;
             seenValue = written;
             isCreationConfirmed = false;
             freshMillis = 0;
-            return sessions.table().update(id, null, ttlMillis, absent -> first).map(this::finish);
+            return sessions.table().create(id, first, ttlMillis, freedBytes);
+        }
+
+        /** Saves a session whose old id has ended, and whose changes do not fit. Those that may be a logout need no space. */
+        private Future<@Nullable Row> keep(SessionValue moved) {
+            accepted = changes.stream()
+                    .filter(change -> AttributeCodec.isOfUser(change)
+                            ? !AttributeCodec.hasUser(change.after())
+                            : change.after() == null)
+                    .toList();
+            return create(moved);
         }
 
         private byte @Nullable [] edit(@Nullable Row current) {
             written = null;
             writtenBytes = null;
-            if (current == null || isNeedless(current)) {
+            lost = List.of();
+            SessionValue value = current == null || isNeedless(current) ? null : decode(current);
+            if (value == null) {
                 return null;
             }
-            SessionValue value =
-                    Arrays.equals(current.bytes(), seen) ? seenValue : SessionFormat.decode(current.bytes());
-            if (value != null && value.conflictsWith(changes)) {
-                throw conflict();
-            }
-            return value == null ? null : applyTo(value);
+            lost = sessions.conflicts().lostBefore(changes, value);
+            accepted = sessions.conflicts().accepted(changes, lost);
+            return accepted.isEmpty() && !lost.isEmpty() ? null : applyTo(value);
+        }
+
+        private @Nullable SessionValue decode(Row row) {
+            return Arrays.equals(row.bytes(), seen) ? seenValue : SessionFormat.decode(row.bytes());
         }
 
         private byte[] applyTo(SessionValue value) {
-            SessionValue next = value.with(id, changes, sessions.wallMillis());
+            SessionValue next = value.with(
+                    id, accepted, sessions.wallMillis(), sessions.table().writer());
             byte[] bytes = SessionFormat.encode(next);
             MapKeyValueSerializer.checkSize(bytes.length);
             written = next;
@@ -193,34 +277,47 @@ final class SessionWriter {
 
         private boolean finish(@Nullable Row row) {
             if (row == null) {
-                if (isRenewal()) {
+                if (isRenewal() && !hasLost) {
                     return true;
                 }
-                throw ended();
+                throw new Ended();
             }
             SessionValue own = written;
-            SessionValue value = Arrays.equals(row.bytes(), writtenBytes) ? own : SessionFormat.decode(row.bytes());
+            SessionValue value = Arrays.equals(row.bytes(), writtenBytes) ? own : decode(row);
             loaded(sessions, id, row, value);
-            if (own == null) {
-                return isNeedless(row);
+            if (own != null) {
+                accepted.forEach(change -> unconfirmed.remove(change.name()));
+                isCreationConfirmed = true;
+                if (value != null && value.lineage() == own.lineage()) {
+                    sessions.conflicts().lostAfter(accepted, own.clock(), value).forEach(this::lose);
+                }
             }
-            if (value != null && value.lineage() == own.lineage() && value.overrules(changes, own.clock())) {
-                throw conflict();
+            lost.forEach(this::lose);
+            if (hasLost) {
+                throw sessions.conflicts().failure();
             }
-            unconfirmed.clear();
-            isCreationConfirmed = true;
-            return true;
+            return own != null || isNeedless(row);
+        }
+
+        private void lose(Change change) {
+            hasLost = true;
+            if (seenValue == null || AttributeCodec.isOfUser(change)) {
+                unconfirmed.put(change.name(), change);
+            } else {
+                unconfirmed.remove(change.name());
+                ByteBuffer loser = change.after();
+                corrections.add(new Change(change.name(), loser, seenValue.form(change.name())));
+            }
         }
     }
 
-    private static IllegalStateException ended() {
-        return new IllegalStateException("Cannot store the session: it no longer exists. It was destroyed, has expired,"
-                + " was given a new id by another request, or its first write failed. Repeat the request");
-    }
+    /** The session no longer exists. */
+    static final class Ended extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
 
-    private static IllegalStateException conflict() {
-        return new IllegalStateException(
-                "Cannot store the session: a parallel request has given one of the changed"
-                        + " attributes another value. Repeat the request, or let parallel requests change different attributes");
+        Ended() {
+            super("Cannot store the session: it no longer exists. It was destroyed, has expired,"
+                    + " was given a new id by another request, or its first write failed. Repeat the request");
+        }
     }
 }

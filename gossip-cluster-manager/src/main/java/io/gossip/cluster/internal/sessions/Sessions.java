@@ -30,6 +30,7 @@ public final class Sessions {
     private final SessionTable table;
     private final SessionSerialization serialization;
     private final OldIds oldIds;
+    private final boolean isLenient;
 
     public Sessions(Vertx vertx, GossipNode node, String name, AsyncMap<?, ?> map) {
         this.name = name;
@@ -38,6 +39,7 @@ public final class Sessions {
         this.table = SessionTable.of(map, environment::currentTimeMillis);
         this.serialization = new SessionSerialization(name, UnreadableSessions.of(node));
         this.oldIds = NodeInternals.of(node).attachIfAbsent(OldIds.class, OldIds::new);
+        this.isLenient = node.options().isLenientSessions();
     }
 
     public Session create(long timeoutMillis, int idBytes) {
@@ -66,7 +68,9 @@ public final class Sessions {
 
     public Future<Void> delete(String id) {
         WebSession regenerated = oldIds.ownerOf(id);
-        return guarded(() -> regenerated == null ? table.end(id) : regenerated.leaveOldId(this));
+        return guarded(() -> regenerated == null
+                ? table.end(id)
+                : regenerated.move(this, MapKeyValueSerializer.callerClassLoader()));
     }
 
     public Future<Void> clear() {
@@ -89,6 +93,14 @@ public final class Sessions {
         byte[] bytes = new byte[length];
         environment.fillSecretId(bytes);
         return HexFormat.of().formatHex(bytes);
+    }
+
+    boolean acceptsParallelLogins() {
+        return isLenient;
+    }
+
+    Conflicts conflicts() {
+        return isLenient ? Conflicts.LENIENT : Conflicts.STRICT;
     }
 
     String name() {

@@ -10,8 +10,11 @@ import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.AbstractSession;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +28,34 @@ final class WebSession extends AbstractSession {
     private static final Logger LOG = VertxAwareLoggerFactory.of(WebSession.class);
 
     private final Sessions home;
-    private final SessionWriter writer;
+    private SessionWriter writer;
     private ChangeTracker tracker = new ChangeTracker();
     private Future<Void> lastWrite = Future.succeededFuture();
     private @Nullable String formerId;
-    private boolean wasFlushed;
 
-    /** Whether it was destroyed since the last write. A later use makes it an empty session with a new id. */
-    private boolean wasDestroyed;
+    /** The logouts that are not confirmed. A use after one makes this an empty session with a new id, which does not wait for them. */
+    private final List<Logout> logouts = new ArrayList<>();
+
+    /** The end of what a writer has stored, after its last write. */
+    private static final class Logout {
+        final SessionWriter writer;
+        final Future<Void> lastWrite;
+
+        @Nullable
+        Future<Void> attempt;
+
+        Logout(SessionWriter writer, Future<Void> lastWrite) {
+            this.writer = writer;
+            this.lastWrite = lastWrite;
+        }
+
+        Future<Void> confirm(Sessions target) {
+            if (attempt == null || attempt.failed()) {
+                attempt = after(lastWrite, () -> writer.end(target));
+            }
+            return attempt;
+        }
+    }
 
     WebSession(Sessions home, String id, long timeoutMillis) {
         this.home = home;
@@ -58,35 +81,72 @@ final class WebSession extends AbstractSession {
             return Future.failedFuture(new IllegalArgumentException("Cannot store a session of the map '" + home.name()
                     + "' in the map '" + target.name() + "'. Copy its attributes into a session from createSession"));
         }
-        wasFlushed = true;
-        if (isDestroyed()) {
-            return leaveOldId(target);
+        logouts.removeIf(logout -> logout.attempt != null && logout.attempt.succeeded());
+        if (logouts.isEmpty()) {
+            return write(target, loader);
         }
+        Future<?> ended = Future.join(
+                logouts.stream().map(logout -> logout.confirm(target)).toList());
+        return Future.join(ended, write(target, loader)).mapEmpty();
+    }
+
+    private Future<Void> write(Sessions target, ClassLoader loader) {
+        if (isDestroyed()) {
+            return Future.succeededFuture();
+        }
+        SessionWriter own = writer;
+        String id = id();
         List<Change> changes;
         try {
             changes = tracker.takeChanges(super.data());
-        } catch (RuntimeException notWritable) {
-            return Future.failedFuture(notWritable);
+        } catch (RuntimeException notWritable) { // an old id ends nevertheless
+            return enqueue(() -> own.leaveOldId(target, id).transform(left -> Future.failedFuture(notWritable)));
         }
-        String id = id();
-        return enqueue(() -> writer.store(target, id, changes, loader));
+        return enqueue(() -> own.store(target, id, changes, loader)
+                .recover(failure -> adoptWinners(own, loader).transform(adopted -> Future.failedFuture(failure))));
     }
 
-    synchronized Future<Void> leaveOldId(Sessions target) {
-        String id = id();
-        return enqueue(() -> writer.leaveOldId(target, id));
+    /** Ends the old id and writes the new one, which the browser may have already. The put that follows reports an ended session. */
+    synchronized Future<Void> move(Sessions target, ClassLoader loader) {
+        return store(target, loader)
+                .recover(failure -> failure instanceof SessionWriter.Ended
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(failure));
+    }
+
+    /** Lets a copy that lives on, as in a WebSocket, continue from the values to which it has lost. */
+    private Future<?> adoptWinners(SessionWriter own, ClassLoader loader) {
+        return Future.join(own.takeCorrections().stream()
+                .map(correction -> {
+                    ByteBuffer form = correction.after();
+                    return home.serialization()
+                            .read(
+                                    form == null ? 0 : form.remaining(),
+                                    loader,
+                                    () -> Optional.ofNullable(form)
+                                            .map(present -> AttributeCodec.read(correction.name(), present)))
+                            .andThen(read -> {
+                                if (read.result() != null) {
+                                    adopt(own, correction, read.result().orElse(null));
+                                }
+                            });
+                })
+                .toList());
+    }
+
+    private synchronized void adopt(SessionWriter own, Change correction, @Nullable Object winner) {
+        if (own.equals(writer)) {
+            tracker.adopt(correction, winner, super.data());
+        }
     }
 
     private Future<Void> enqueue(Supplier<Future<Void>> write) {
-        boolean discards = wasDestroyed;
-        wasDestroyed = false;
-        lastWrite = (lastWrite.isComplete() ? Future.<Void>succeededFuture() : lastWrite).transform(earlier -> {
-            if (discards) {
-                writer.discard();
-            }
-            return write.get();
-        });
+        lastWrite = after(lastWrite, write);
         return lastWrite;
+    }
+
+    private static Future<Void> after(Future<Void> earlier, Supplier<Future<Void>> write) {
+        return (earlier.isComplete() ? Future.<Void>succeededFuture() : earlier).transform(any -> write.get());
     }
 
     @Override
@@ -109,19 +169,19 @@ final class WebSession extends AbstractSession {
         return this;
     }
 
-    /** vertx-web does not flush by itself once a flush has succeeded, so a later logout cannot wait for that. */
+    /** vertx-web does not flush every destroyed session, so a logout cannot wait for that. */
     @Override
     public synchronized void destroy() {
         super.destroy();
+        logouts.add(new Logout(writer, lastWrite));
         tracker = new ChangeTracker();
-        wasDestroyed = true;
-        if (wasFlushed) {
-            home.put(this)
-                    .onFailure(failure -> LOG.log(
-                            Level.WARNING,
-                            "A session that was destroyed after its flush may still be valid. Flush again to handle this failure",
-                            failure));
-        }
+        writer = new SessionWriter(timeout());
+        lastWrite = Future.succeededFuture();
+        home.put(this)
+                .onFailure(failure -> LOG.log(
+                        Level.WARNING,
+                        "A destroyed session may still be valid. Flush it to handle this failure",
+                        failure));
     }
 
     @Override

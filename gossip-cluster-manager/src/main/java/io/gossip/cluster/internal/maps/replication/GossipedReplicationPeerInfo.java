@@ -125,6 +125,10 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
         return member.announced(Capabilities.KEY).contains(ReplicationGossipKeys.SYNC_CAPABILITY);
     }
 
+    public boolean endsSiblings() {
+        return member.announced(Capabilities.KEY).contains(ReplicationGossipKeys.SIBLINGS_CAPABILITY);
+    }
+
     public boolean acceptsFloors() {
         return member.announced(Capabilities.KEY).contains(ReplicationGossipKeys.FLOORS_CAPABILITY);
     }

@@ -39,6 +39,9 @@ public final class ReplicationGossipKeys {
     /** The word in {@code gossip:can} of a member that can read {@link ReplicationMessage.Floors}. */
     public static final String FLOORS_CAPABILITY = "map-floors";
 
+    /** The word in {@code gossip:can} of a member that ends the sessions of parallel logins together, whatever its settings. */
+    public static final String SIBLINGS_CAPABILITY = "login-siblings";
+
     private static final String PROTOCOL_VERSION = "1";
 
     /** A later version lists the earlier ones that it still speaks, separated by commas. */

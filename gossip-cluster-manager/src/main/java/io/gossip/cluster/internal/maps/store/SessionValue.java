@@ -30,6 +30,9 @@ public record SessionValue(
 
     private static final long REMOVAL_MILLIS = 60_000;
 
+    /** This many writers have stamps of their own. */
+    private static final int WRITERS = 128;
+
     private static final Comparator<Attribute> PRECEDENCE = Comparator.comparingLong(Attribute::stamp)
             .thenComparing(Attribute::form, Comparator.nullsLast(Comparator.naturalOrder()))
             .thenComparingLong(Attribute::parent);
@@ -86,9 +89,14 @@ public record SessionValue(
         return false;
     }
 
-    /** {@return the value after a write under the given id} A write without changes is a renewal. */
-    public SessionValue with(String id, Collection<Change> changes, long wallMillis) {
-        long stamp = VersionedMapEntry.nextTimestamp(clock, wallMillis);
+    /**
+     * {@return the value after a write under the given id} A write without changes is a renewal.
+     *
+     * @param writer becomes the low bits of the stamp. Equal stamps are decided for each attribute, so both writes could lose one.
+     */
+    public SessionValue with(String id, Collection<Change> changes, long wallMillis, int writer) {
+        long earliest = VersionedMapEntry.nextTimestamp(clock, wallMillis);
+        long stamp = earliest + Math.floorMod(writer - earliest, WRITERS);
         SortedMap<String, Attribute> next = new TreeMap<>(attributes);
         for (Change change : changes) {
             Attribute replaced = next.get(change.name());

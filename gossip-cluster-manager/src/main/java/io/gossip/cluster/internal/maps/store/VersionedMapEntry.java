@@ -123,6 +123,11 @@ public record VersionedMapEntry(
         return OVERHEAD_BYTES + key.length() + (value == null ? 0L : value.length);
     }
 
+    /** {@return whether this is a final removal of that rank, which no further removal has followed} */
+    public boolean hasFinalRank(int rank) {
+        return isRemoval() && isFinal(timestamp) && timestamp % FINAL_STEP == rank;
+    }
+
     /** {@return this removal with a timestamp that beats every write which has not seen it, and removals of a lower rank} */
     public VersionedMapEntry asFinal(int rank) {
         long step = Math.max(FINAL_TIMESTAMP, (timestamp / FINAL_STEP + 1) * FINAL_STEP);

@@ -175,7 +175,7 @@ class SessionModelTest {
                     Copy write = new Copy(
                             request == Request.LOG_OUT
                                     ? entry(null, timestamp).asFinal(0)
-                                    : entry(value.with("id", m.changes, wall), timestamp));
+                                    : entry(value.with("id", m.changes, wall, 0), timestamp));
                     steps.add(new Member(merged(m.copy, write), m.changes, write, m.has | 1 << i, m.has, false));
                 }
             }

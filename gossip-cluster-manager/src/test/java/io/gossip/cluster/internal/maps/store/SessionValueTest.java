@@ -35,7 +35,7 @@ class SessionValueTest {
     }
 
     private static SessionValue without(SessionValue value, String name, long wallMillis) {
-        return value.with("id", List.of(new Change(name, value.form(name), null)), wallMillis);
+        return value.with("id", List.of(new Change(name, value.form(name), null)), wallMillis, 0);
     }
 
     private static Session readByVertx(SessionValue value) {
@@ -87,7 +87,7 @@ class SessionValueTest {
             String name = List.of("a", "b", "c", "d", "a long name").get(random.nextInt(5));
             ByteBuffer form = random.nextInt(3) == 0 ? null : form(name, Integer.toString(8 + random.nextInt(3)));
             List<Change> changes = random.nextInt(8) == 0 ? List.of() : List.of(new Change(name, null, form));
-            values.add(values.get(random.nextInt(values.size())).with("id", changes, random.nextInt(2)));
+            values.add(values.get(random.nextInt(values.size())).with("id", changes, random.nextInt(2), 0));
         }
         for (SessionValue winner : values) {
             for (SessionValue loser : values) {
@@ -103,7 +103,7 @@ class SessionValueTest {
         for (int i = 1; i <= 200; i++) {
             value = without(value, "nonce " + i, i * 10_000L);
         }
-        SessionValue stale = TWO.with("id", List.of(new Change("c", null, form("c", "1"))), 2_000_000);
+        SessionValue stale = TWO.with("id", List.of(new Change("c", null, form("c", "1"))), 2_000_000, 0);
 
         assertThat(value.attributes()).hasSize(33);
         assertThat(readByVertx(requireNonNull(value.join(stale))).data()).containsOnlyKeys("b", "c");

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gossip.cluster.internal.maps.SessionTable.Login;
+import io.gossip.cluster.internal.maps.SessionTable.Row;
+import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
+import io.gossip.cluster.internal.maps.store.SessionFormat;
+import io.gossip.cluster.internal.maps.store.SessionValue;
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Links the <em>siblings</em>: the logins that began with one anonymous session, as those of a double click do.
+ *
+ * <p>Each login notes its new id under the old one, and the old id under its new one. A note is a set of ids. It has the form of a
+ * session, with the ids as attributes, so that replicas of every release join concurrent additions.
+ *
+ * <p>The notes have a map of their own, which no cookie reaches. They decide only whether a login may be stored and which sessions
+ * end together. Neither an id nor an attribute of one sibling ever reaches another, because that would be session fixation.
+ */
+record LoginNotes(ReplicatedSessions table) {
+    static final String MAP_PREFIX = "__gossip.logins.";
+
+    private static final String FROM = "from ";
+    private static final String TO = "to ";
+
+    /** HTTP/2 usually allows 100 requests at a time. */
+    private static final int MAX_LOGINS = 128;
+
+    /** Stands in for the lifetime of a session that never expires. */
+    private static final long UNLIMITED_MILLIS = TimeUnit.DAYS.toMillis(30);
+
+    /**
+     * Notes a login, for longer than an unused sibling lives. Only a login that finds the old id alive may be the first, so an id that
+     * something else has ended gets no notes.
+     */
+    Future<Void> add(String old, Login login, BooleanSupplier isAlive) {
+        long lifetime = SessionTable.lifetimeMillis(login.timeoutMillis());
+        long ttlMillis = (lifetime == Long.MAX_VALUE ? UNLIMITED_MILLIS : lifetime) + 2 * Login.MAX_MILLIS;
+        BooleanSupplier mayJoin = () -> {
+            int count = loginsFrom(old).size();
+            return (count == 0 ? isAlive.getAsBoolean() : count < MAX_LOGINS) && doAllEndSiblings();
+        };
+        return Future.join(
+                        add(TO + login.id(), old, ttlMillis, mayJoin), add(FROM + old, login.id(), ttlMillis, mayJoin))
+                .mapEmpty();
+    }
+
+    private Future<?> add(String note, String id, long ttlMillis, BooleanSupplier condition) {
+        return table.update(note, null, ttlMillis, current -> {
+            if (!condition.getAsBoolean()) {
+                return null;
+            }
+            Map<String, ByteBuffer> forms = new HashMap<>(Map.of(id, form(id)));
+            ids(note).forEach(other -> forms.put(other, form(other)));
+            return SessionFormat.encode(SessionValue.of(new SessionValue.Header("", 0, 0, 0), 0, forms));
+        });
+    }
+
+    /** A member that is out of contact counts, because it may serve the logout. Called on the node. */
+    private boolean doAllEndSiblings() {
+        return table.maps().others().stream()
+                .filter(member -> member.isPresent() || member.intendsToStay())
+                .allMatch(GossipedReplicationPeerInfo::endsSiblings);
+    }
+
+    Set<String> loginsFrom(String old) {
+        return ids(FROM + old);
+    }
+
+    /** {@return whether the end of a login will find its siblings} A full map may have taken only one of its notes. */
+    boolean leadsBack(String id, String old) {
+        return ids(TO + id).contains(old);
+    }
+
+    Set<String> siblingsOf(String id) {
+        Set<String> siblings = new TreeSet<>();
+        ids(TO + id).forEach(old -> siblings.addAll(loginsFrom(old)));
+        return siblings.remove(id) ? siblings : Set.of();
+    }
+
+    private static ByteBuffer form(String id) {
+        byte[] name = id.getBytes(UTF_8);
+        return ByteBuffer.allocate(Integer.BYTES + name.length)
+                .putInt(name.length)
+                .put(name)
+                .flip();
+    }
+
+    private Set<String> ids(String note) {
+        Row row = table.peek(note);
+        SessionValue value = row == null ? null : SessionFormat.decode(row.bytes());
+        return value == null ? Set.of() : value.attributes().keySet();
+    }
+}
