@@ -82,6 +82,13 @@ class DefaultsTest {
     }
 
     @Test
+    void acceptsTheNameOfAReleaseAndAQuotedBoolean() {
+        assertThat(new GossipNodeOptions().setDefaults("0.6.0")).isEqualTo(recommended());
+        assertThat(new GossipNodeOptions(JsonObject.of("defaults", "0.6.0", "keepVote", "false")))
+                .isEqualTo(recommended().setKeepVote(false));
+    }
+
+    @Test
     void rejectsAnUnknownVersion() {
         assertThatThrownBy(() -> recommended().setDefaults("0.8")).hasMessage("defaults must be 0.6 or 0.7, was '0.8'");
     }

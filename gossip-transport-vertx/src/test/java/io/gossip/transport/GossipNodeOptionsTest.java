@@ -236,6 +236,8 @@ class GossipNodeOptionsTest {
     @CsvSource({
         "gosipIntervalMillis, gossipIntervalMillis",
         "seeds, seedNodes",
+        "seed, seedNodes",
+        "gossip-addr, listenAddress",
         "FANOUT, fanout",
         "cluster_id, clusterId"
     })

@@ -151,9 +151,16 @@ public final class OptionTable {
             throw new IllegalArgumentException("unknown option '" + prefix + name + "', "
                     + (options.size() <= MAX_LISTED_NAMES
                             ? "known: " + String.join(", ", options.keySet())
-                            : "did you mean '" + NameSuggester.closest(name, options.keySet())
-                                    + "'? If not, remove it"));
+                            : "did you mean '" + closestName(name) + "'? If not, remove it"));
         }
         return option;
+    }
+
+    /** Users also write an option as its key, such as {@code seed} for {@code seedNodes}. */
+    private String closestName(String unknown) {
+        Map<String, String> bySpelling = new LinkedHashMap<>();
+        options.keySet().forEach(name -> bySpelling.put(name, name));
+        options.values().forEach(option -> bySpelling.putIfAbsent(setting(option), option.name()));
+        return Objects.requireNonNull(bySpelling.get(NameSuggester.closest(unknown, bySpelling.keySet())));
     }
 }

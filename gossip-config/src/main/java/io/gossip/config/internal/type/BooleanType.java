@@ -5,9 +5,10 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.OptionException;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 
 /**
- * The type of boolean options.
+ * The type of boolean options. It also accepts {@code "true"} and {@code "false"} as text, because templates often quote every value.
  *
  * @param quotesInvalidJson whether an error shows the invalid JSON value; false where that value may be a misplaced credential
  */
@@ -16,6 +17,9 @@ public record BooleanType(boolean quotesInvalidJson) implements ScalarType<Boole
     public Boolean read(String name, Object json) {
         if (json instanceof Boolean value) {
             return value;
+        }
+        if (json instanceof String text && isQuotedBoolean(text)) {
+            return Boolean.valueOf(text);
         }
         throw new OptionException(name, quotesInvalidJson ? Form.mustBe(expected(), json) : "must be " + expected());
     }
@@ -45,11 +49,15 @@ public record BooleanType(boolean quotesInvalidJson) implements ScalarType<Boole
 
     @Override
     public JsonObject schema() {
-        return new JsonObject().put("type", "boolean");
+        return new JsonObject().put("enum", List.of(true, false, "true", "false"));
     }
 
     @Override
     public boolean accepts(JsonToken token, String text) {
-        return token.isBoolean();
+        return token.isBoolean() || (token == JsonToken.VALUE_STRING && isQuotedBoolean(text));
+    }
+
+    private static boolean isQuotedBoolean(String text) {
+        return text.equals("true") || text.equals("false");
     }
 }

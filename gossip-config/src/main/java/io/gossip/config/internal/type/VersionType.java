@@ -10,14 +10,16 @@ import java.util.List;
 
 /**
  * The type of a choice among versions, such as {@code 0.6}. It accepts numbers too, because YAML reads a version without quotes as one.
+ * The name of the release, such as {@code 0.6.0}, means the same.
  *
  * @param versions the allowed values, oldest first
  */
 public record VersionType(List<String> versions) implements ScalarType<String> {
     @Override
     public String read(String name, Object json) {
-        OptionException.unless(versions.contains(json.toString()), name, Form.mustBe(expected(), json));
-        return json.toString();
+        String version = json.toString().replaceFirst("^(\\d+\\.\\d+)\\.0$", "$1");
+        OptionException.unless(versions.contains(version), name, Form.mustBe(expected(), json));
+        return version;
     }
 
     @Override
@@ -48,7 +50,8 @@ public record VersionType(List<String> versions) implements ScalarType<String> {
     @Override
     public JsonObject schema() {
         JsonArray allowed = new JsonArray();
-        versions.forEach(version -> allowed.add(version).add(Double.valueOf(version)));
+        versions.forEach(
+                version -> allowed.add(version).add(Double.valueOf(version)).add(version + ".0"));
         return new JsonObject().put("enum", allowed.getList());
     }
 }
