@@ -284,7 +284,15 @@ class KeepVoteTest {
     private static void expectStall(DurableCluster cluster, int host) {
         cluster.sleep(8);
         assertThat(cluster.status(host).trouble())
-                .contains("Start the missing voters with their directories", "gossip group restart", "keep-vote");
+                .containsSubsequence(
+                        "keep-vote", "Start the missing voters with their directories", "gossip group restart");
+        assertThat(cluster.simulation
+                        .timeline()
+                        .toString()
+                        .lines()
+                        .filter(line -> line.contains("Start the missing voters")))
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("gossip group restart"));
     }
 
     private static void startInMemory(DurableCluster cluster, int host) {

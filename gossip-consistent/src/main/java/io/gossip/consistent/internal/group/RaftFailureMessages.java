@@ -36,15 +36,16 @@ public final class RaftFailureMessages {
                     + " (ConsistentData.restart) at a surviving voter, which may lose the latest writes."
                     + " If no voter has kept its data, add --allow-empty and run it at any member that is not lite."
                     + " quorum-recovery=available automates that while more than half of expected-members are live";
-    public static final String DURABLE_REMEDY =
-            ". Start the missing voters with their directories, at any address, and check the network and the seed nodes: the group"
-                    + " resumes when a majority of its last voters is back. If their directories are lost for good, run"
-                    + " 'gossip group restart --url URL --node ID' (ConsistentData.restart) at the member with the latest log,"
-                    + " which loses the writes that this log lacks. If no member has a log, pass a backup or a file"
-                    + " raft.log.retired-displaced-* to --from. Only if there is neither, add --allow-empty";
-    public static final String KEPT_VOTES =
-            ". With keep-vote, a voter that stops still counts towards the quorum, so turn that setting off in a rolling update"
-                    + " of its own before you scale down or remove directories";
+    private static final String START_VOTERS =
+            ". Start the missing voters with their directories, at any address, and check the network and the seed nodes";
+    private static final String LOST_DIRECTORIES = ". If their directories are lost for good, run"
+            + " 'gossip group restart --url URL --node ID' (ConsistentData.restart) at the member with the latest log,"
+            + " which loses the writes that this log lacks. If no member has a log, pass a backup or a file"
+            + " raft.log.retired-displaced-* to --from. Only if there is neither, add --allow-empty";
+    public static final String DURABLE_REMEDY = START_VOTERS + LOST_DIRECTORIES;
+    public static final String KEPT_VOTES_REMEDY = ". With keep-vote, a stopped voter still counts towards the quorum"
+            + START_VOTERS + ". To scale down or remove directories, then turn keep-vote off in a rolling update"
+            + LOST_DIRECTORIES;
     public static final String CANNOT_LEAD =
             ". No voter is missing, but this one cannot lead, because another member has stored committed writes that it lacks."
                     + " Check the network. If this lasts although the members reach each other, this member's"
@@ -68,6 +69,11 @@ public final class RaftFailureMessages {
         return QUORUM_LOST
                 + (isCertain ? "" : ". The operation may still be applied, so retry it only if it is idempotent")
                 + SEE_STATUS;
+    }
+
+    /** {@return a trouble for the log} Durable voters usually return, so the steps that lose their data are left to the status. */
+    public static String forLog(String trouble) {
+        return trouble.replace(LOST_DIRECTORIES, SEE_STATUS);
     }
 
     /** {@return the failure of an operation at a member with this trouble} The remedy is left to the status. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.node;
 
+import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.transport.group.GroupStatus;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -45,7 +46,7 @@ final class RaftAvailabilityLogger {
             loggedReason = reason;
             log.log(
                     status.isSplit() ? Level.ERROR : Level.WARNING,
-                    "Locks, counters and consistent maps are unavailable: " + reason);
+                    "Locks, counters and consistent maps are unavailable: " + RaftFailureMessages.forLog(reason));
         }
     }
 }
