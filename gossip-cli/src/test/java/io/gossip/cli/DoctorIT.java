@@ -52,7 +52,7 @@ final class DoctorIT {
     void aMemberWithoutTheDefaultsGetsANoteAndStaysHealthy() {
         CommandResult run = new LocalNode(vertx, "one").start().run("doctor");
 
-        assertThat(run.out()).startsWith("note: ").contains("set defaults=0.6", "otherwise nothing is wrong");
+        assertThat(run.out()).startsWith("note: ").contains("set defaults=0.7", "otherwise nothing is wrong");
         assertThat(run.status()).isZero();
     }
 

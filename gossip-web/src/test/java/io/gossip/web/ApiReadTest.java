@@ -281,6 +281,22 @@ class ApiReadTest {
         assertThat(second.getBoolean("more")).isFalse();
     }
 
+    @Test
+    void aKeyedBusIsNotHiddenAsInternal() {
+        TreeMap<String, Map<NodeIdentity, Integer>> consumers = new TreeMap<>(Utf8::compare);
+        List.of(
+                        "__vertx.x",
+                        "gossip.keyed/orders",
+                        "gossip.keyed-consumer/self/1/orders",
+                        "gossip.keyed-sender/self",
+                        "news")
+                .forEach(address -> consumers.put(address, Map.of(SELF, 1)));
+        web.node.bus = new BusPicture(List.of(), consumers, List.of());
+
+        assertThat(addresses(web.get("/api/v1/bus?hide_internal=true").bodyAsJsonObject()))
+                .containsExactly("gossip.keyed/orders", "news");
+    }
+
     private static List<String> addresses(JsonObject page) {
         return page.getJsonArray("addresses").stream()
                 .map(address -> ((JsonObject) address).getString("address"))

@@ -95,7 +95,7 @@ class ApplicationsIT {
         }
         await(first.vertx()
                 .eventBus()
-                .consumer("gossip.keyed/carts", message -> {})
+                .consumer("gossip.keyed-sender/a", message -> {})
                 .completion());
         first.openDashboard(browser);
 
@@ -112,7 +112,7 @@ class ApplicationsIT {
         browser.resize(1_280, 960);
         browser.screenshot("application"); // the picture in the README
         browser.click("#bus-internal");
-        browser.awaitText("#bus-view", "gossip.keyed/carts");
+        browser.awaitText("#bus-view", "gossip.keyed-sender/a");
         assertThat(browser.consoleErrors()).isEmpty();
         browser.resize(1_280, 720);
         browser.execute("scrollTo(0, 0)");

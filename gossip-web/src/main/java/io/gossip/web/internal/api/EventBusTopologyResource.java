@@ -29,6 +29,9 @@ public final class EventBusTopologyResource {
     private static final int MAX_LIMIT = 1_000;
     private static final List<String> INTERNAL_PREFIXES = List.of("gossip.", "__vertx.");
 
+    /** Such an address lists the consumers of one of the application's keyed buses. */
+    private static final String KEYED_BUS_PREFIX = "gossip.keyed/";
+
     private final CachedNodeQuery<BusPicture> snapshots;
 
     public EventBusTopologyResource(CachedNodeQuery<BusPicture> snapshots) {
@@ -45,8 +48,8 @@ public final class EventBusTopologyResource {
         Optional<String> after = parameters.get("after");
         int limit = parameters.limit(MAX_LIMIT).orElse(MAX_LIMIT);
         List<String> hidden = parameters.flag("hide_internal") ? INTERNAL_PREFIXES : List.of();
-        Predicate<String> isWanted =
-                address -> address.startsWith(prefix) && hidden.stream().noneMatch(address::startsWith);
+        Predicate<String> isWanted = address -> address.startsWith(prefix)
+                && (address.startsWith(KEYED_BUS_PREFIX) || hidden.stream().noneMatch(address::startsWith));
         snapshots
                 .get()
                 .map(picture -> page(picture, isWanted, after, limit))

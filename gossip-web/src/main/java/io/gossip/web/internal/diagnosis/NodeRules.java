@@ -84,8 +84,14 @@ final class NodeRules {
                     Level.WARNING,
                     "the member is not ready: " + health.readiness().split("; ", 2)[0],
                     "check that its seed nodes are running and reachable. If it is the first member of a new"
-                            + " cluster, start a second one or set --ready-timeout");
+                            + " cluster, start a second one" + (isClusterManager() ? "" : " or set --ready-timeout"));
         }
+    }
+
+    /** A lite member has no maps. */
+    private boolean isClusterManager() {
+        return !facts.data().maps().equals(Facts.Usage.NONE)
+                || facts.live().anyMatch(member -> member.identity().equals(facts.self()) && member.hasRole("lite"));
     }
 
     /** Reports members whose state failed signature verification, with one finding per reason. */

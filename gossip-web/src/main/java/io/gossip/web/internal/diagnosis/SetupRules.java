@@ -37,7 +37,7 @@ final class SetupRules {
                             "defaults_unset",
                             Level.NOTE,
                             "this member does not use the recommended defaults",
-                            "set defaults=0.6 on all members, in a rolling update. docs/reference/configuration.md lists what it changes"));
+                            "set defaults=0.7 on all members, in a rolling update. docs/reference/configuration.md lists what it changes"));
         }
         if (facts.live().noneMatch(member -> member.identity().equals(facts.self()) && member.hasRole("data"))) {
             return;

@@ -36,6 +36,7 @@ class DiagnosisTest {
     private final List<Problem> problems = new ArrayList<>();
     private final Map<NodeIdentity, Setup> setups = new HashMap<>();
     private final Map<NodeIdentity, Boolean> directories = new HashMap<>();
+    private boolean isReady = true;
 
     private static ListedMember member(int i, String state) {
         return member(i, 1, state);
@@ -55,7 +56,7 @@ class DiagnosisTest {
     private List<Finding> findings(Facts.Data data) {
         Facts facts = new Facts(
                 members.get(99).identity(),
-                new Facts.Health("open", Optional.empty(), true, "", true, false, 0, Optional.empty()),
+                new Facts.Health("open", Optional.empty(), isReady, "", true, false, 0, Optional.empty()),
                 "v2",
                 new Facts.DigestSize(0, 65_507, 0),
                 members,
@@ -98,6 +99,35 @@ class DiagnosisTest {
         assertThat(notesOfAClusterManager(options.addSeedNode("shop.test:1"))).containsExactly("seeds_not_awaited");
         assertThat(findings(Facts.Data.NONE)).as("at a node that is never held").isEmpty();
         assertThat(notesOfAClusterManager(options.setStartHold(StartHold.SEEDS)))
+                .isEmpty();
+    }
+
+    @Test
+    void advisesNoReadyTimeoutToAClusterManager() {
+        isReady = false;
+        assertThat(findings(Facts.Data.NONE))
+                .as("at a lite member")
+                .singleElement()
+                .asString()
+                .doesNotContain("ready-timeout");
+        Collections.swap(members, 0, 99);
+        Facts.Data maps =
+                new Facts.Data(Optional.empty(), List.of(), List.of(), new Usage(0, 1_000), Usage.NONE, Usage.NONE, 0);
+        assertThat(findings(maps)).singleElement().asString().doesNotContain("ready-timeout");
+        assertThat(findings(Facts.Data.NONE))
+                .as("at a plain node")
+                .singleElement()
+                .asString()
+                .contains("ready-timeout");
+    }
+
+    @Test
+    void recommendsTheLatestDefaultsAndAcceptsEarlierOnes() {
+        announce(99, new GossipNodeOptions());
+        assertThat(findings(Facts.Data.NONE)).singleElement().asString().contains("set defaults=0.7");
+        assertThat(notesOfAClusterManager(new GossipNodeOptions().setDefaults("0.6")))
+                .isEmpty();
+        assertThat(notesOfAClusterManager(new GossipNodeOptions().setDefaults("0.7")))
                 .isEmpty();
     }
 
