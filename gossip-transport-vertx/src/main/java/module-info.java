@@ -38,7 +38,8 @@ module io.gossip.transport {
             io.gossip.cluster,
             io.gossip.common,
             io.gossip.consistent,
-            io.gossip.eventbus;
+            io.gossip.eventbus,
+            io.gossip.messaging;
     exports io.gossip.transport.internal.peer to
             io.gossip.cluster,
             io.gossip.consistent;

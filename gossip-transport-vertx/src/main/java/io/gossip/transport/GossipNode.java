@@ -19,6 +19,7 @@ import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.liveness.SuccessorCheck;
+import io.gossip.transport.internal.node.Mailbox;
 import io.gossip.transport.internal.node.NodeHealth;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
@@ -29,7 +30,6 @@ import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.gossip.transport.internal.vertx.CancellableSubscriptionExecutor;
-import io.gossip.transport.internal.vertx.Mailbox;
 import io.gossip.transport.internal.vertx.MinimumVertxVersionCheck;
 import io.gossip.transport.internal.vertx.NodeContextInvoker;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -402,7 +402,7 @@ public final class GossipNode {
      * @return this node
      */
     public GossipNode catchUpHandler(@Nullable Runnable handler) {
-        Handler<Runnable> caller = callbacks().bindBounded(Runnable::run, call -> this, call -> 1);
+        Handler<Runnable> caller = Mailbox.bind(callbacks(), Runnable::run, call -> this, call -> 1);
         driver.listeners()
                 .catchUpHandler(
                         handler == null
@@ -419,7 +419,7 @@ public final class GossipNode {
      * @return this node
      */
     public GossipNode liveNodesHandler(@Nullable Handler<List<NodeSnapshot>> handler) {
-        driver.listeners().liveNodesHandler(callbacks().bindBounded(handler, nodes -> this, GossipNode::weightOf));
+        driver.listeners().liveNodesHandler(Mailbox.bind(callbacks(), handler, nodes -> this, GossipNode::weightOf));
         if (handler != null) {
             context.run(() -> driver.handle(new Input.LiveNodesWatched()));
         }
@@ -438,7 +438,7 @@ public final class GossipNode {
      * @return this node
      */
     public GossipNode noticeHandler(@Nullable Handler<Effect.Notice> handler) {
-        driver.listeners().noticeHandler(callbacks().bindBounded(handler, Effect.Notice::kind, notice -> 1));
+        driver.listeners().noticeHandler(Mailbox.bind(callbacks(), handler, Effect.Notice::kind, notice -> 1));
         return this;
     }
 
@@ -450,7 +450,7 @@ public final class GossipNode {
      * @return this node
      */
     public GossipNode roundHandler(@Nullable Handler<Duration> handler) {
-        driver.listeners().roundHandler(callbacks().bindBounded(handler, duration -> this, duration -> 1));
+        driver.listeners().roundHandler(Mailbox.bind(callbacks(), handler, duration -> this, duration -> 1));
         return this;
     }
 

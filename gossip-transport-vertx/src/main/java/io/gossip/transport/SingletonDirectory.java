@@ -2,9 +2,9 @@
 package io.gossip.transport;
 
 import io.gossip.transport.group.SingletonStatus;
+import io.gossip.transport.internal.node.Mailbox;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
-import io.gossip.transport.internal.vertx.Mailbox;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.internal.inprocess.Footprint;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.vertx.Mailbox;
+import io.gossip.transport.internal.node.Mailbox;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Executors;

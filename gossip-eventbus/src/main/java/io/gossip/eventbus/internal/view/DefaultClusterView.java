@@ -14,7 +14,7 @@ import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.internal.vertx.Mailbox;
+import io.gossip.transport.internal.node.Mailbox;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -9,8 +9,6 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,15 +92,6 @@ public final class CallerContextDispatcher {
         }
         Executor caller = executor();
         return event -> caller.execute(() -> handler.handle(event));
-    }
-
-    /** Like {@link #bind}, for events that a later one of the same subject can replace if the handler falls behind; see {@link Mailbox}. */
-    public <E> @Nullable Handler<E> bindBounded(
-            @Nullable Handler<E> handler, Function<E, Object> subject, ToLongFunction<E> weigher) {
-        if (handler == null || isDirect()) {
-            return handler;
-        }
-        return new Mailbox<E>(executor(), handler::handle, subject, Mailbox.CAPACITY, weigher)::add;
     }
 
     /** {@return whether the caller's handlers are called directly on the node} */

@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.vertx;
+package io.gossip.transport.internal.node;
 
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.vertx.CallerContextDispatcher;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -21,13 +29,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each waiting item has one task, which holds no data. One task for all items would change their order relative to the other tasks
  * of the context, such as the completion of the write that caused an item. On a virtual thread, a task can run while the reader is
- * suspended in {@code await()}. It then leaves its item to the suspended task, so that calls never overlap.
+ * suspended in {@code await()}. It then leaves its item to the suspended task, so that calls never overlap. Vert.x does not report a
+ * suspended thread as blocked, so the mailbox warns, once, if one call holds up an item for long.
  *
  * <p><b>Threads:</b> thread-safe.
  */
 public final class Mailbox<T> {
     /** The number of items for which a handler of the application may fall behind. */
     public static final int CAPACITY = 1_000;
+
+    static final long WARNING_MILLIS = 5_000;
+
+    private static final Logger LOG = VertxAwareLoggerFactory.of(Mailbox.class);
 
     private record Waiting<T>(T item, long weight) {}
 
@@ -41,7 +54,9 @@ public final class Mailbox<T> {
     private long weight;
     private int tasks; // those that have taken no item yet
     private int startedTasks;
-    private boolean isReading;
+    private @Nullable Thread readingThread;
+    private long calls;
+    private boolean isWatched; // stays set after the warning
 
     /** Creates a mailbox for {@link #CAPACITY} items. The subjects must be few. */
     public Mailbox(Executor executor, Consumer<T> reader, Function<T, Object> subject) {
@@ -60,6 +75,18 @@ public final class Mailbox<T> {
         this.subject = subject;
         this.maxWeight = maxWeight;
         this.weigher = weigher;
+    }
+
+    /** Like {@link CallerContextDispatcher#bind}, for events that a later one of the same subject can replace. */
+    public static <E> @Nullable Handler<E> bind(
+            CallerContextDispatcher callbacks,
+            @Nullable Handler<E> handler,
+            Function<E, Object> subject,
+            ToLongFunction<E> weigher) {
+        if (handler == null || callbacks.isDirect()) {
+            return handler;
+        }
+        return new Mailbox<E>(callbacks.executor(), handler::handle, subject, CAPACITY, weigher)::add;
     }
 
     /** Adds an item without waiting for the reader. Returns true if this item caused an overflow. */
@@ -124,9 +151,49 @@ public final class Mailbox<T> {
 
     private synchronized boolean beginReading() {
         startedTasks++;
-        boolean wasIdle = !isReading;
-        isReading = true;
-        return wasIdle;
+        if (readingThread == null) {
+            readingThread = Thread.currentThread();
+            return true;
+        }
+        Context context = Vertx.currentContext();
+        if (!isWatched && context != null && !readingThread.equals(Thread.currentThread())) {
+            watch(context);
+        }
+        return false;
+    }
+
+    private synchronized void watch(Context context) {
+        isWatched = true;
+        long call = calls;
+        TimerHandleFactory.setTimer(context, WARNING_MILLIS, () -> {
+            Thread suspended = stillIn(call, context);
+            if (suspended != null) {
+                warn(suspended);
+            }
+        });
+    }
+
+    /** Returns the reader's thread if this call still holds up an item. If a later call does, that one is watched. */
+    private synchronized @Nullable Thread stillIn(long call, Context context) {
+        if (startedTasks == 0 || (waiting.isEmpty() && latest.isEmpty())) {
+            isWatched = false;
+        } else if (calls != call) {
+            watch(context);
+        } else {
+            return readingThread;
+        }
+        return null;
+    }
+
+    private static void warn(Thread suspended) {
+        Throwable where = new Throwable("The handler waits here");
+        where.setStackTrace(suspended.getStackTrace());
+        LOG.log(
+                Level.WARNING,
+                "A handler has held up its next report for " + WARNING_MILLIS / 1_000
+                        + " s, because it is not called again until it returns, even while it is in await()."
+                        + " Move the waiting into a task of its own, with vertx.runOnContext",
+                where);
     }
 
     /** Returns the item of a task that has started. If there is none, the reading ends. */
@@ -135,6 +202,7 @@ public final class Mailbox<T> {
             endReading();
             return null;
         }
+        calls++;
         startedTasks--;
         tasks--;
         Waiting<T> next = waiting.poll();
@@ -149,7 +217,7 @@ public final class Mailbox<T> {
     }
 
     private synchronized void endReading() {
-        isReading = false;
+        readingThread = null;
         tasks -= startedTasks;
         startedTasks = 0;
     }
