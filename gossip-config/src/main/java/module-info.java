@@ -16,9 +16,11 @@ module io.gossip.config {
     exports io.gossip.config.internal.fileparser to
             io.gossip.transport;
     exports io.gossip.config.internal.key to
-            io.gossip.transport;
+            io.gossip.transport,
+            io.gossip.web;
     exports io.gossip.config.internal.source to
-            io.gossip.transport;
+            io.gossip.transport,
+            io.gossip.web;
     exports io.gossip.config.internal.text to
             io.gossip.cluster,
             io.gossip.consistent,

@@ -39,7 +39,8 @@ module io.gossip.transport {
             io.gossip.common,
             io.gossip.consistent,
             io.gossip.eventbus,
-            io.gossip.messaging;
+            io.gossip.messaging,
+            io.gossip.web;
     exports io.gossip.transport.internal.peer to
             io.gossip.cluster,
             io.gossip.consistent;
@@ -52,7 +53,8 @@ module io.gossip.transport {
             io.gossip.web;
     exports io.gossip.transport.internal.startup to
             io.gossip.cluster,
-            io.gossip.consistent;
+            io.gossip.consistent,
+            io.gossip.web;
     exports io.gossip.transport.internal.timer to
             io.gossip.cluster,
             io.gossip.consistent,

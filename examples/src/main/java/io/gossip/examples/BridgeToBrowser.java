@@ -4,7 +4,6 @@ package io.gossip.examples;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -47,10 +46,8 @@ public final class BridgeToBrowser extends VerticleBase {
      *     {@code GOSSIP_CLUSTER_ID} to the id of its cluster
      */
     public static void main(String[] args) {
-        GossipOptions options = new GossipOptions()
-                .setNode(GossipNodeOptions.ofProcess().setDefaults("0.6"))
-                .setJsonPublications(true);
-        options.getNode().setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");
+        GossipOptions options = GossipOptions.ofProcess().setJsonPublications(true);
+        options.getNode().setDefaults("0.7").setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");
         if (args.length > 1) {
             options.getNode().addSeedNode(args[1]);
         }

@@ -8,7 +8,6 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.ServiceRegistry;
-import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -31,9 +30,9 @@ public final class DiscoverServices {
      * @param args the gossip address and, for a provider, a seed node
      */
     public static void main(String[] args) {
-        GossipOptions options =
-                new GossipOptions().setNode(GossipNodeOptions.ofProcess().setDefaults("0.6"));
+        GossipOptions options = GossipOptions.ofProcess();
         options.getNode()
+                .setDefaults("0.7")
                 .setClusterId("discover-services")
                 .setListenAddress(args.length > 0 ? args[0] : "127.0.0.1:10001");
         if (args.length > 1) {

@@ -3,7 +3,6 @@ package io.gossip.examples;
 
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.ShutdownHook;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
@@ -47,9 +46,8 @@ public final class PollOverHttp {
     public static void main(String[] args) throws InterruptedException {
         String address = args.length > 0 ? args[0] : "127.0.0.1:10000";
         URI parts = URI.create("http://" + address);
-        GossipOptions options =
-                new GossipOptions().setNode(GossipNodeOptions.ofProcess().setDefaults("0.6"));
-        options.getNode().setListenAddress(address);
+        GossipOptions options = GossipOptions.ofProcess();
+        options.getNode().setDefaults("0.7").setListenAddress(address);
         if (args.length > 1) {
             options.getNode().addSeedNode(args[1]);
         }
@@ -57,7 +55,7 @@ public final class PollOverHttp {
         ShutdownHook.install(vertx);
         vertx.deployVerticle(new GossipVerticle(options)).await();
         vertx.deployVerticle(new GossipWebVerticle(
-                        new GossipWebOptions().setHost(parts.getHost()).setPort(parts.getPort())))
+                        GossipWebOptions.ofProcess().setHost(parts.getHost()).setPort(parts.getPort())))
                 .await();
 
         PollOverHttp reader = new PollOverHttp(address);

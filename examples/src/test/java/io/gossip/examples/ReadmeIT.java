@@ -12,6 +12,7 @@ import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.web.GossipWebOptions;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -37,16 +38,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compiles each Java block of the README and runs it in a process of its own, which joins a member of this JVM. Only the
- * HTTP port is replaced. The settings of the process keep it apart from other members on the machine.
+ * Compiles each Java block of the README and runs it in a process of its own, which joins a member of this JVM. The
+ * settings of the process keep it apart from other members on the machine.
  */
 @Tag("smoke")
 final class ReadmeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS);
+    private static final String VERTICLES = "Verticles in your application";
     private static final String JAVA_BLOCK = "```java\\R(.*?)```";
     private static final String TEMPLATE = """
             import io.gossip.cluster.*;
             import io.gossip.eventbus.*;
+            import io.gossip.transport.*;
             import io.gossip.web.*;
             import io.vertx.core.*;
 
@@ -59,6 +62,7 @@ final class ReadmeIT {
             }
             """;
 
+    private final int port = FreePorts.next();
     private final Deque<Runnable> cleanup = new ArrayDeque<>();
 
     @TempDir
@@ -75,20 +79,20 @@ final class ReadmeIT {
         cleanup.push(() -> Waiting.result(vertx.close()));
         GossipVerticle seed = new GossipVerticle(new GossipOptions().setNode(seedOptions()));
         Waiting.result(vertx.deployVerticle(seed));
-        String section = "Verticles in your application";
-        String url = quote(section, "\\$ curl (\\S+)");
-        String shownPort = Integer.toString(URI.create(url).getPort());
-        String port = Integer.toString(FreePorts.next());
-        String code = quote(section, JAVA_BLOCK);
-        assertThat(code).contains(shownPort);
 
-        Program program = run("Vertx vertx = Vertx.vertx();\n" + code.replace(shownPort, port), seed.node());
+        Program program = run("Vertx vertx = Vertx.vertx();\n" + quote(VERTICLES, JAVA_BLOCK), seed.node());
 
+        assertSeesBothMembers(program);
+    }
+
+    private void assertSeesBothMembers(Program program) throws IOException {
+        String url = quote(VERTICLES, "\\$ curl (\\S+)").replace(":" + GossipWebOptions.DEFAULT_PORT, ":" + port);
         program.awaitLine("live: .*reader.*seed.*");
         Waiting.untilPasses(
                 TIMEOUT,
-                () -> assertThat(get(url.replace(shownPort, port)))
-                        .contains("\"node_id\":\"reader\"", "\"node_id\":\"seed\""));
+                () -> assertThat(new JsonObject(get(url)).getJsonArray("members"))
+                        .map(member -> ((JsonObject) member).getJsonObject("id").getString("node_id"))
+                        .containsExactlyInAnyOrder("reader", "seed"));
     }
 
     @Test
@@ -101,9 +105,12 @@ final class ReadmeIT {
                 .consumer("greetings", message -> received.add(message.body()))
                 .completion());
 
-        Program program = run(quote("The cluster manager", JAVA_BLOCK), Objects.requireNonNull(seed.node()));
+        String bothBlocks = quote("The cluster manager", JAVA_BLOCK)
+                .replace("// The block above can go here.", quote(VERTICLES, JAVA_BLOCK));
+        Program program = run(bothBlocks, Objects.requireNonNull(seed.node()));
 
         program.awaitLine("hello");
+        assertSeesBothMembers(program);
         Waiting.until(() -> received.contains("hello"), () -> received);
         Waiting.result(vertx.deployVerticle(
                 GossipVerticle.class.getName(),
@@ -145,6 +152,7 @@ final class ReadmeIT {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dgossip.node-id=reader",
+                "-Dgossip.listen-addr=127.0.0.1:" + port,
                 "-Dgossip.cluster-id=" + seed.clusterId(),
                 "-Dgossip.gossip-addr=127.0.0.1:0",
                 "-Dgossip.seed=" + seed.self().gossipAddress(),

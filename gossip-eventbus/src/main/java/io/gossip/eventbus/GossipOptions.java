@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionException;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +81,10 @@ public class GossipOptions {
 
     private final OptionValueStore values;
 
-    /** Creates options with the default values. */
+    /** The node options as {@link #ofProcess} has read them, or null for other options. Never modified. */
+    private @Nullable JsonObject processNode;
+
+    /** Creates options with the default values. They ignore settings such as {@code GOSSIP_SEED}, unlike {@link #ofProcess}. */
     public GossipOptions() {
         values = new OptionValueStore(OPTIONS);
         setNode(new GossipNodeOptions());
@@ -89,6 +94,7 @@ public class GossipOptions {
     public GossipOptions(GossipOptions other) {
         values = new OptionValueStore(other.values);
         setNode(new GossipNodeOptions(other.getNode()));
+        processNode = other.processNode;
     }
 
     /**
@@ -102,6 +108,41 @@ public class GossipOptions {
         if (!values.isSet(NODE)) {
             setNode(new GossipNodeOptions());
         }
+    }
+
+    /**
+     * Returns the options of the member of this process. Its node starts from the
+     * {@linkplain GossipNodeOptions#ofProcess settings of the process}, such as {@code GOSSIP_SEED}, and setters override them.
+     *
+     * <p>In a Vert.x instance that is clustered by {@code GossipClusterManager}, that member already runs. The verticle then
+     * {@linkplain #setUseManagerNode uses the manager's node}, unless you call {@code setUseManagerNode(false)}, and warns about
+     * node options that you have changed in vain. Copies keep this behavior, but the JSON form does not.
+     *
+     * <p>This method reads a file if {@code GOSSIP_CONFIG} names one, so prefer to call it in {@code main}.
+     *
+     * @throws IllegalArgumentException if a setting is invalid; the message names the property, variable or line
+     */
+    public static GossipOptions ofProcess() {
+        GossipOptions options = new GossipOptions().setNode(GossipNodeOptions.ofProcess());
+        options.processNode = options.getNode().toJson();
+        ProcessSettings.system().expectHttp();
+        return options;
+    }
+
+    /** Returns whether the verticle uses the node of a cluster manager if there is one, and otherwise starts its own. */
+    boolean prefersManagerNode() {
+        return processNode != null && !values.isSet(USE_MANAGER_NODE);
+    }
+
+    /** Returns the names of the node options that were changed after {@link #ofProcess}, and that a running node lacks. */
+    List<String> overridesMissingFrom(GossipNodeOptions running) {
+        JsonObject wanted = getNode().toJson();
+        JsonObject read = Objects.requireNonNullElse(processNode, wanted);
+        JsonObject actual = running.toJson();
+        return wanted.fieldNames().stream()
+                .filter(name -> !wanted.getValue(name).equals(read.getValue(name))
+                        && !wanted.getValue(name).equals(actual.getValue(name)))
+                .toList();
     }
 
     /** {@return the options as JSON} */
@@ -298,6 +339,7 @@ public class GossipOptions {
     public boolean equals(@Nullable Object other) {
         return other instanceof GossipOptions that
                 && values.equals(that.values)
+                && prefersManagerNode() == that.prefersManagerNode()
                 && List.copyOf(getInitialKeyValues().keySet())
                         .equals(List.copyOf(that.getInitialKeyValues().keySet()));
     }

@@ -38,10 +38,12 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.BindException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A verticle that runs one cluster member. It starts the node, publishes changes to {@code gossip.members} and
  * {@code gossip.keys}, and serves {@link GossipService} and {@link ClusterView}. Deploy an instance with
- * {@link GossipOptions}, or deploy it by class name with their JSON form as the configuration.
+ * {@link GossipOptions#ofProcess()}, or deploy it by class name with the JSON form of its options as the configuration.
  *
  * <p>A Vert.x instance can run several of these verticles if their address prefixes differ. All their event bus
  * messages are local to that instance. Undeploying the verticle leaves the cluster gracefully, unless the node was
@@ -108,7 +110,7 @@ public class GossipVerticle extends VerticleBase {
 
     /**
      * Creates a verticle for a node that is already running, so that one process is one member. With a cluster manager,
-     * call {@code vertx.deployVerticle(new GossipVerticle(new GossipOptions(), manager.node()))}.
+     * {@link GossipOptions#ofProcess()} has the same effect.
      *
      * <p>The verticle does not own the node. It ignores the node options, both here and in {@link #reconfigure}, cannot
      * have a {@link #memberStore}, and rejects {@link GossipService#leave}. When the verticle stops, it withdraws the
@@ -203,7 +205,9 @@ public class GossipVerticle extends VerticleBase {
         GossipAddresses addresses = new GossipAddresses(options.getAddressPrefix());
         ServiceTypes types = ServiceTypes.KNOWN.with(options.getServiceTypes());
         validateOffer(options.getService(), types);
-        GossipNode shared = givenNode == null && options.isUseManagerNode() ? managerNode() : givenNode;
+        boolean usesManager =
+                options.isUseManagerNode() || (options.prefersManagerNode() && ClusteredVertxMarker.isIn(vertx));
+        GossipNode shared = givenNode == null && usesManager ? managerNode() : givenNode;
         if (shared != null && store != null) {
             throw new IllegalStateException(
                     "cannot use memberStore with a node that is already running: remove the memberStore call."
@@ -214,19 +218,44 @@ public class GossipVerticle extends VerticleBase {
         LocalMemberRegistryEntry member = claim(addresses); // must come last: only later failures release the claim
         if (shared == null) {
             warnIfIsolated(options);
+        } else {
+            warnOfOverrides(options.overridesMissingFrom(shared.options()));
         }
         transport.streams().ifPresent(member::setStreamTransport);
         return Future.<Void>succeededFuture()
                 .compose(nothing -> shared != null
                         ? Future.succeededFuture(shared)
                         : GossipNode.start(
-                                vertx,
-                                options.getNode(),
-                                self -> configuredKeys(self, options, types),
-                                awaited == null ? transport : new GossipStartupGateTransport(transport, awaited),
-                                store))
+                                        vertx,
+                                        options.getNode(),
+                                        self -> configuredKeys(self, options, types),
+                                        awaited == null
+                                                ? transport
+                                                : new GossipStartupGateTransport(transport, awaited),
+                                        store)
+                                .recover(failure -> Future.failedFuture(explained(failure))))
                 .compose(started -> serve(started, shared == null, member, addresses, options, types))
                 .recover(failure -> stop().transform(done -> Future.failedFuture(failure)));
+    }
+
+    /** Beside a cluster manager, the usual advice to choose another port would lead to a second, isolated member. */
+    private Throwable explained(Throwable failure) {
+        if (!(failure instanceof BindException) || !ClusteredVertxMarker.isIn(vertx)) {
+            return failure;
+        }
+        return new BindException("The cluster manager already runs a member in this Vert.x instance. To use it, deploy"
+                        + " new GossipVerticle(GossipOptions.ofProcess()). A second member " + failure.getMessage())
+                .initCause(failure);
+    }
+
+    private static void warnOfOverrides(List<String> names) {
+        if (!names.isEmpty()) {
+            LOG.log(
+                    Level.WARNING,
+                    "The GossipVerticle ignores its node options " + String.join(", ", names)
+                            + ", because it uses a node that is already running. Make them settings of the process, or"
+                            + " pass them to the cluster manager");
+        }
     }
 
     private GossipNode managerNode() {
@@ -238,7 +267,7 @@ public class GossipVerticle extends VerticleBase {
         return ClusteredVertxMarker.node(vertx, GossipNode.class)
                 .orElseThrow(
                         () -> new IllegalStateException(
-                                "useManagerNode is set, but the node of the cluster"
+                                "cannot apply useManagerNode or GossipOptions.ofProcess(), because the node of the cluster"
                                         + " manager is not running: deploy the verticle after Vert.x is clustered and before it closes"));
     }
 
@@ -253,7 +282,8 @@ public class GossipVerticle extends VerticleBase {
                     Level.WARNING,
                     "The GossipVerticle '" + options.getAddressPrefix() + "' starts a second member without seed nodes,"
                             + " which does not see the cluster of this Vert.x instance. To use the cluster manager's"
-                            + " node, set useManagerNode to true in the verticle's configuration. For a separate"
+                            + " node, pass GossipOptions.ofProcess() to the verticle, or"
+                            + " set useManagerNode to true in its configuration. For a separate"
                             + " member, set node.clusterId or node.seedNodes");
         }
     }

@@ -138,8 +138,7 @@ final class NodeStarter {
         options.checkDurability();
         return SetupCheck.warnings(context, options, transport, addressHints.isClusterManager())
                 .compose(warnings -> {
-                    Logger setup = VertxAwareLoggerFactory.of(SetupCheck.class); // can be turned off alone
-                    warnings.forEach(warning -> setup.log(Level.WARNING, warning));
+                    warnings.forEach(SetupCheck::log);
                     return readIdentityKey();
                 });
     }

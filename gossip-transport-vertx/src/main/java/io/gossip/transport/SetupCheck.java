@@ -4,16 +4,21 @@ package io.gossip.transport;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.startup.ClusterIdCheck;
 import io.gossip.transport.internal.startup.IgnoredSettings;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.option.ConfigKeyMetadata.Scope;
 import io.vertx.core.Future;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Finds mistakes in the settings that let a node start and look healthy, but keep it out of its cluster. */
 final class SetupCheck {
+    /** The time that an application has to read its HTTP settings. A slower one only gets a needless warning. */
+    private static final long HTTP_DELAY_MILLIS = 30_000;
+
     private SetupCheck() {}
 
     /** {@return the warnings for a node that is about to start} The options must not change until it completes. */
@@ -31,14 +36,24 @@ final class SetupCheck {
             return Future.succeededFuture(warnings);
         }
         Scope scope = isClusterManager ? Scope.CLUSTER_MANAGER : Scope.VERTICLE;
-        return Workers.IO
-                .call(
-                        context.vertxContext(),
-                        new IgnoredSettings(NodeOptionTable.OPTIONS, options.values, scope, process)::warnings)
-                .map(ignored -> {
-                    warnings.addAll(0, ignored); // they may explain the others
-                    return warnings;
-                });
+        IgnoredSettings settings = new IgnoredSettings(NodeOptionTable.OPTIONS, options.values, scope, process);
+        return Workers.IO.call(context.vertxContext(), settings::warnings).map(ignored -> {
+            warnings.addAll(0, ignored); // they may explain the others
+            if (settings.hasHttpSettings() && (isClusterManager || process.expectsHttp())) {
+                context.vertx()
+                        .setTimer(
+                                HTTP_DELAY_MILLIS,
+                                timer -> settings.httpWarning().ifPresent(SetupCheck::log));
+            } else {
+                settings.httpWarning().ifPresent(warnings::add);
+            }
+            return warnings;
+        });
+    }
+
+    /** Uses a logger of its own, so that these warnings can be turned off alone. */
+    static void log(String warning) {
+        VertxAwareLoggerFactory.of(SetupCheck.class).log(Level.WARNING, warning);
     }
 
     /** A node on a random port does not count, because that is how tests run, and builds often run in pods. */

@@ -41,6 +41,24 @@ class IgnoredSettingsTest {
     }
 
     @Test
+    void acceptsHttpKeysAndNamesThoseThatNothingHasRead() throws IOException {
+        Path file =
+                Files.writeString(directory.resolve("a.yaml"), "max-connections: 5\nallowed-host: [a, b]\nfanout: 4");
+        variables.putAll(
+                Map.of("GOSSIP_CONFIG", file.toString(), "GOSSIP_LISTEN_ADDR", "${HOST}", "GOSSIP_TLS_KEY", "key"));
+        IgnoredSettings settings =
+                new IgnoredSettings(NodeOptionTable.OPTIONS, ofProcess().values, Scope.VERTICLE, process);
+
+        assertThat(settings.warnings()).isEmpty();
+        process.settle("GOSSIP_TLS_KEY");
+
+        assertThat(settings.httpWarning().orElseThrow())
+                .contains("GOSSIP_LISTEN_ADDR", "a.yaml:1", "a.yaml:2", "GossipWebOptions.ofProcess()")
+                .doesNotContain("GOSSIP_TLS_KEY");
+        assertThat(settings.httpWarning()).isEmpty();
+    }
+
+    @Test
     void namesAYamlTagOnce() throws IOException {
         Path file = Files.writeString(directory.resolve("a.yaml"), "cluster-id: !ENV CLUSTER");
         variables.put("GOSSIP_CONFIG", file.toString());

@@ -6,8 +6,10 @@ import static io.gossip.web.WebOptionTable.*;
 import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.option.Option;
 import io.vertx.core.json.JsonObject;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +49,11 @@ public class GossipWebOptions {
 
     private final OptionValueStore values;
 
-    /** Creates options with default values. */
+    /** The settings that {@link #ofProcess} has read, or null for other options. */
+    @Nullable
+    HttpSettings settings;
+
+    /** Creates options with default values. They ignore settings such as {@code GOSSIP_LISTEN_ADDR}, unlike {@link #ofProcess}. */
     public GossipWebOptions() {
         values = new OptionValueStore(OPTIONS);
         setSecurity(new WebSecurityOptions());
@@ -57,6 +63,7 @@ public class GossipWebOptions {
     public GossipWebOptions(GossipWebOptions other) {
         values = new OptionValueStore(other.values);
         setSecurity(new WebSecurityOptions(other.getSecurity()));
+        settings = other.settings;
     }
 
     /**
@@ -70,6 +77,28 @@ public class GossipWebOptions {
         if (!values.isSet(SECURITY)) {
             setSecurity(new WebSecurityOptions());
         }
+    }
+
+    /**
+     * Reads the HTTP settings of this process, such as {@code GOSSIP_LISTEN_ADDR}, {@code GOSSIP_READ_TOKEN_FILE} and
+     * {@code GOSSIP_TLS_CERT}, from the {@linkplain io.gossip.transport.GossipNodeOptions#ofProcess same sources} as those of its
+     * member. Setters override them. A verticle with these options, or with a copy of them, follows three more rules:
+     *
+     * <ul>
+     *   <li>It reads the token files at its start and whenever they change, so {@link WebSecurityOptions#getTokens} does not list
+     *       their tokens. Tokens that you set there replace them.
+     *   <li>Without tokens, its deployment fails on an address beyond the loopback.
+     *   <li>Beside a {@code GossipClusterManager} with admin token files, it grants nothing that those would refuse. Without
+     *       tokens of its own, it uses theirs.
+     * </ul>
+     *
+     * <p>The JSON form keeps neither these rules nor the token files. This method reads a file if {@code GOSSIP_CONFIG} names
+     * one, so prefer to call it in {@code main}.
+     *
+     * @throws IllegalArgumentException if a setting is invalid; the message names the property, variable or line
+     */
+    public static GossipWebOptions ofProcess() {
+        return HttpSettings.read(ProcessSettings.system()).options();
     }
 
     private <T> GossipWebOptions set(Option<T> option, @Nullable T value) {
@@ -250,7 +279,9 @@ public class GossipWebOptions {
      */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof GossipWebOptions that && values.equals(that.values);
+        return other instanceof GossipWebOptions that
+                && values.equals(that.values)
+                && Objects.equals(settings, that.settings);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
 import io.gossip.eventbus.internal.vertx.VertxMeterRegistry;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
+import io.gossip.transport.internal.environment.Workers;
 import io.gossip.web.internal.openapi.WriteSchemaConstraints;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
@@ -49,6 +50,8 @@ public class GossipWebVerticle extends VerticleBase {
     private volatile int actualPort = -1;
     private @Nullable HttpServer server;
     private volatile @Nullable GossipWebOptions currentOptions; // replaced, never modified
+    private @Nullable ProcessAccess access;
+    private WebSecurityOptions enforced = new WebSecurityOptions();
     private @Nullable WebHttpServer listener;
     private @Nullable ExclusiveTcpPortClaim claim;
     private @Nullable MeterRegistry registry;
@@ -167,18 +170,42 @@ public class GossipWebVerticle extends VerticleBase {
         HostPort address = new HostPort(options.getHost(), options.getPort());
         ExclusiveTcpPortClaim portClaim =
                 ExclusiveTcpPortClaim.of(vertx, address, "the HTTP server of '" + options.getAddressPrefix() + "'");
-        return start(options).onFailure(failure -> portClaim.release()).onSuccess(started -> claim = portClaim);
+        HttpSettings settings = options.settings;
+        Future<?> starting = settings == null ? start(options) : start(options, settings);
+        return starting.onFailure(failure -> portClaim.release()).onSuccess(started -> claim = portClaim);
+    }
+
+    private Future<?> start(GossipWebOptions options, HttpSettings settings) {
+        return Workers.IO
+                .call(vertx, () -> new ProcessAccess(vertx, settings, options))
+                .compose(checked -> {
+                    access = checked;
+                    return start(options)
+                            .recover(failure -> Future.failedFuture(
+                                    server == null ? checked.withSource(failure, options) : failure))
+                            .onSuccess(started -> checked.watch(() -> {
+                                apply(options()); // not by reconfigure, because a broken certificate must not delay a
+                                // revocation
+                                return Future.succeededFuture();
+                            }));
+                });
     }
 
     private Future<?> start(GossipWebOptions options) {
         MeterRegistry measured =
                 registry == null && givenOptions == null ? (MeterRegistry) VertxMeterRegistry.find(vertx) : registry;
+        GossipWebOptions effective = effective(options);
+        enforced = effective.getSecurity();
         WebApiRuntime webApi = new WebApiRuntime(
                 vertx,
-                options,
+                effective,
                 this::actualPort,
                 new WebApiRuntime.Integration(constraints, measured, registry, reloader, afterLeave));
         api = webApi;
+        ProcessAccess files = access;
+        if (files != null) {
+            webApi.onNode(() -> files.reportTo(options.getAddressPrefix()));
+        }
         WebHttpServer listening =
                 new WebHttpServer(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));
         listener = listening;
@@ -217,6 +244,9 @@ public class GossipWebVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         currentOptions = null;
+        if (access != null) {
+            access.close();
+        }
         WebApiRuntime webApi = api;
         HttpServer bound = server;
         Future<Void> apiClosed = webApi == null ? Future.succeededFuture() : webApi.close();
@@ -298,13 +328,25 @@ public class GossipWebVerticle extends VerticleBase {
                         throw new IllegalStateException(STOPPED);
                     }
                     currentOptions = options;
-                    WebApiRuntime webApi = Objects.requireNonNull(api);
-                    webApi.reconfigure(options);
-                    if (plan.changesTokens()) {
-                        webApi.endStreams("the tokens have changed; reconnect with a current token");
-                    }
+                    apply(options);
                     return plan.outcome();
                 });
+    }
+
+    private void apply(GossipWebOptions options) {
+        GossipWebOptions effective = effective(options);
+        WebSecurityOptions before = enforced;
+        enforced = effective.getSecurity();
+        WebApiRuntime webApi = Objects.requireNonNull(api);
+        webApi.reconfigure(effective);
+        if (!before.getTokens().equals(enforced.getTokens())
+                || before.isTokenRequired() != enforced.isTokenRequired()) {
+            webApi.endStreams("the tokens have changed; reconnect with a current token");
+        }
+    }
+
+    private GossipWebOptions effective(GossipWebOptions options) {
+        return access == null ? options : access.effective(options);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.gossip.web;
 
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.settings.TokenFile;
 import io.vertx.ext.auth.User;
 import io.vertx.ext.web.RoutingContext;
 import java.lang.System.Logger.Level;
@@ -44,7 +45,7 @@ public final class WebAccess {
             throw new IllegalArgumentException("the list of tokens is empty; pass at least one");
         }
         for (String token : tokens) {
-            AccessToken.checkFormat(Objects.requireNonNull(token, "a token is null; check that its setting exists"));
+            TokenFile.checkFormat(Objects.requireNonNull(token, "a token is null; check that its setting exists"));
         }
         return new WebAccess(request -> false, List.of(tokens));
     }

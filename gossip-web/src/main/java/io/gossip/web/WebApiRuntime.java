@@ -99,6 +99,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
             new ResourceRouter((context, required) -> accessPolicy().check(context, required));
     private AccessPolicy accessPolicy; // replaced as a whole on reconfiguration
     private WriteSchemaConstraints constraints;
+    private Runnable onNode = () -> {};
 
     /**
      * Creates the resources for a node.
@@ -315,6 +316,11 @@ final class WebApiRuntime implements LocalNodeViewListener {
         OpenApiResources.addTo(resources, constraints, new OpenApiSecurityCustomizer(accessPolicy.tokenLevels()));
     }
 
+    /** Runs an action whenever the API begins to follow a node, and after each reset of its view. */
+    void onNode(Runnable action) {
+        onNode = action;
+    }
+
     private AccessPolicy accessPolicy() {
         return accessPolicy;
     }
@@ -334,6 +340,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
 
     @Override
     public void onSnapshot(ClusterPicture picture) {
+        onNode.run();
         if (has(Feature.ADVERTISING)) {
             announcement.announce(picture.self(), port.getAsInt());
         }

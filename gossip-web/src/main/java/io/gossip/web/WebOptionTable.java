@@ -2,6 +2,7 @@
 package io.gossip.web;
 
 import static io.gossip.transport.option.ConfigKeyMetadata.Scope.PROGRAM;
+import static io.gossip.transport.option.ConfigKeyMetadata.Scope.VERTICLE;
 import static io.gossip.transport.option.ConfigKeyMetadata.Topic.HTTP;
 import static io.gossip.web.GossipWebOptions.*;
 import static io.gossip.web.WebSecurityOptions.DEFAULT_MAX_CONNECTIONS;
@@ -42,7 +43,7 @@ public final class WebOptionTable {
             OPTIONS.fixed("setKeyByGet", Form.truth(), DEFAULT_SET_KEY_BY_GET, "Whether GET /set_kv may write.");
 
     static final Option<Boolean> COMPARE_MEMBERS = OPTIONS.define(HTTP, "compareMembers", Form.truth())
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .defaultValue(DEFAULT_COMPARE_MEMBERS)
             .description("Whether `GET /api/v1/diff` may fetch another member's view of the cluster.")
             .guidance("Turn it off if HTTP clients must not cause requests to other members.")
@@ -55,21 +56,21 @@ public final class WebOptionTable {
             "The maximum age of the heartbeats in the response to GET /.");
 
     static final Option<Integer> MAX_EVENT_STREAMS = OPTIONS.define(HTTP, "maxEventStreams", Form.whole(0, MAX_CLIENTS))
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .defaultValue(DEFAULT_MAX_EVENT_STREAMS)
             .description("The maximum number of open event streams. 0 disables them.")
             .guidance("Each stream holds a connection and memory. Requests beyond the limit are rejected.")
             .live();
 
     static final Option<Integer> MAX_HELD_ANSWERS = OPTIONS.define(HTTP, "maxHeldAnswers", Form.whole(0, MAX_CLIENTS))
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .defaultValue(DEFAULT_MAX_HELD_ANSWERS)
             .description("The maximum number of long polls that wait for a change. 0 disables them.")
             .guidance("Each long poll holds a connection. Those beyond the limit are rejected with status 503.")
             .live();
 
     static final Option<Long> EVENT_LOG_BYTES = OPTIONS.define(HTTP, "eventLogBytes", Form.bytes(0, 1L << 40))
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .defaultValue(DEFAULT_EVENT_LOG_BYTES)
             .description("The memory for past events, from which interrupted event streams resume.")
             .guidance("A larger log lets clients resume after longer interruptions, but needs more heap.")
@@ -78,7 +79,7 @@ public final class WebOptionTable {
     static final Option<String> ADVERTISE_ADDRESS = OPTIONS.define(
                     HTTP, "advertiseAddress", new AddressType(WebOptionTable::checkAdvertiseAddress))
             .key("http-advertise-addr")
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .defaultText("the advertised host with the HTTP port")
             .description("The address at which other members reach this member's HTTP API.")
             .guidance("Set it behind NAT, a port mapping or a proxy. It must not be a wildcard.")
@@ -108,7 +109,7 @@ public final class WebOptionTable {
     // An invalid value is not quoted in the error, because it may be a misplaced token.
     static final Option<Boolean> HEALTH_NEEDS_TOKEN = SECURITY_OPTIONS
             .define(HTTP, "healthNeedsToken", new BooleanType(/* quotesInvalidJson= */ false))
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .defaultValue(false)
             .description("Whether the health checks under `/health` also need a token.")
             .guidance("Load balancers and Kubernetes probes then have to send one. It has no effect without tokens.")
@@ -117,7 +118,7 @@ public final class WebOptionTable {
     static final Option<List<String>> ALLOWED_HOSTS = SECURITY_OPTIONS
             .define(HTTP, "allowedHosts", Form.texts(WebOptionTable::checkHost))
             .key("allowed-host")
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .placeholder("HOST")
             .defaultValue(List.of())
             .defaultText("any name, or only localhost while HTTP listens on the loopback")
@@ -131,7 +132,7 @@ public final class WebOptionTable {
     static final Option<List<String>> CORS_ORIGINS = SECURITY_OPTIONS
             .define(HTTP, "corsOrigins", Form.texts(WebOptionTable::checkOrigin))
             .key("cors-origin")
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .placeholder("ORIGIN")
             .defaultValue(List.of())
             .description("An origin, such as `https://ui.example`, whose web pages may use the HTTP API (CORS).")
@@ -144,7 +145,7 @@ public final class WebOptionTable {
 
     static final Option<Integer> MAX_CONNECTIONS = SECURITY_OPTIONS
             .define(HTTP, "maxConnections", Form.whole(1, 1_000_000))
-            .scopes(PROGRAM)
+            .scopes(PROGRAM, VERTICLE)
             .defaultValue(DEFAULT_MAX_CONNECTIONS)
             .description("The maximum number of open HTTP connections.")
             .guidance(

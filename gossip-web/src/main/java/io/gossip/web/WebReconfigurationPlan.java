@@ -32,11 +32,6 @@ record WebReconfigurationPlan(GossipWebOptions options, Reconfiguration outcome)
         return new WebReconfigurationPlan(options, general.without(security).and(securityResult.under(security)));
     }
 
-    boolean changesTokens() {
-        return outcome.applied().contains("security.tokens")
-                || outcome.applied().contains("security.tokenRequired");
-    }
-
     private static Reconfiguration take(
             OptionValueStore current, OptionValueStore wanted, Predicate<Option<?>> canApply) {
         List<String> applied = new ArrayList<>();

@@ -25,6 +25,7 @@ class ArchitectureTest {
 
     /** The internal packages. Each may use only those before it, and the root package assembles them. */
     private static final List<String> LAYERS = List.of(
+            "settings",
             "diagnosis",
             "routing",
             "rendering",

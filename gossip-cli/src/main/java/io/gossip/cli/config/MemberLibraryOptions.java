@@ -4,12 +4,12 @@ package io.gossip.cli.config;
 import static io.gossip.cli.config.ProgramOptionTable.DATA_DIR;
 import static io.gossip.cli.config.ProgramOptionTable.INITIAL_KEYS;
 import static io.gossip.cli.config.ProgramOptionTable.INTERVAL_MILLIS;
-import static io.gossip.cli.config.ProgramOptionTable.LISTEN_ADDRESS;
 import static io.gossip.cli.config.ProgramOptionTable.READY_TIMEOUT;
 import static io.gossip.cli.config.ProgramOptionTable.SERVICE;
 import static io.gossip.cli.config.ProgramOptionTable.SERVICE_HOST;
 import static io.gossip.cli.config.ProgramOptionTable.SERVICE_TYPES;
 import static io.gossip.cli.config.ProgramOptionTable.SHARD;
+import static io.gossip.web.internal.settings.HttpOptionTable.LISTEN_ADDRESS;
 
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.value.OptionValueStore;
@@ -28,6 +28,7 @@ import io.gossip.transport.internal.security.SecretFile;
 import io.gossip.web.GossipServerOptions;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.gossip.web.internal.settings.HttpOptionTable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,10 +58,11 @@ public record MemberLibraryOptions(
     static MemberLibraryOptions of(LayeredConfiguration configuration, ValidationErrorCollector errors) {
         OptionValueStore program = new OptionValueStore(ProgramOptionTable.OPTIONS);
         program.read(configuration.toJson(ProgramOptionTable.OPTIONS));
-        HostPort httpAddress = address(program.get(LISTEN_ADDRESS));
+        OptionValueStore http = new OptionValueStore(HttpOptionTable.OPTIONS);
+        http.read(configuration.toJson(HttpOptionTable.OPTIONS));
+        HostPort httpAddress = address(http.get(LISTEN_ADDRESS));
 
-        GossipNodeOptions node =
-                nodeOptions(configuration.toJson(NodeOptionTable.OPTIONS), program, httpAddress, errors);
+        GossipNodeOptions node = nodeOptions(configuration.toJson(NodeOptionTable.OPTIONS), program, http, errors);
         checkInitialKeys(program.get(INITIAL_KEYS), node, errors);
         GossipOptions gossip = new GossipOptions()
                 .setNode(node)
@@ -74,7 +76,7 @@ public record MemberLibraryOptions(
         String dataDir = program.find(DATA_DIR);
         return new MemberLibraryOptions(
                 gossip,
-                WebOptionsTranslator.webOptions(configuration, program, httpAddress, errors),
+                WebOptionsTranslator.webOptions(configuration, http, httpAddress, errors),
                 dataDir == null ? null : Path.of(dataDir));
     }
 
@@ -98,7 +100,8 @@ public record MemberLibraryOptions(
     }
 
     private static GossipNodeOptions nodeOptions(
-            JsonObject json, OptionValueStore program, HostPort httpAddress, ValidationErrorCollector errors) {
+            JsonObject json, OptionValueStore program, OptionValueStore http, ValidationErrorCollector errors) {
+        HostPort httpAddress = address(http.get(LISTEN_ADDRESS));
         GossipNodeOptions node = new GossipNodeOptions(json);
         String advertise = canonical(json.getString("advertiseAddress"));
         if (advertise != null && isWildcard(address(advertise))) {
@@ -120,7 +123,7 @@ public record MemberLibraryOptions(
         String gossipAddress = canonical(json.getString("listenAddress"));
         if (gossipAddress != null) {
             node.setListenAddress(gossipAddress);
-        } else if (program.isSet(LISTEN_ADDRESS) && !addressIsOnlyForHttp) {
+        } else if (http.isSet(LISTEN_ADDRESS) && !addressIsOnlyForHttp) {
             node.setListenAddress(httpAddress.toString());
         }
         Integer intervalMillis = program.find(INTERVAL_MILLIS);

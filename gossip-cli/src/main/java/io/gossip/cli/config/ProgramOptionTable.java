@@ -20,6 +20,7 @@ import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
 import io.gossip.web.WebOptionTable;
+import io.gossip.web.internal.settings.HttpOptionTable;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,15 +33,6 @@ public final class ProgramOptionTable {
     private static final Form<String> ADDRESS = new AddressType(HostPort::parse);
 
     static final OptionTable OPTIONS = new OptionTable();
-
-    static final Option<String> LISTEN_ADDRESS = OPTIONS.define(HTTP, "listenAddr", ADDRESS)
-            .scopes(PROGRAM)
-            .flagAlias("--listen_addr")
-            .defaultValue("127.0.0.1:10000")
-            .description("The address on which the HTTP API listens.")
-            .guidance("Set token files before you listen on an address that others can reach, because otherwise every "
-                    + "client can write.")
-            .fixed();
 
     static final Option<Integer> INTERVAL_MILLIS = OPTIONS.define(GOSSIP, "intervalMs", Form.whole(1, 3_600_000))
             .scopes(PROGRAM)
@@ -120,37 +112,6 @@ public final class ProgramOptionTable {
                             + "for JSON lines, separated by commas.")
             .live();
 
-    static final Option<String> READ_TOKEN_FILE = OPTIONS.define(HTTP, "readTokenFile", PathType.FILE)
-            .scopes(PROGRAM)
-            .description(
-                    "The file of bearer tokens that allow reading, one per line. If either token file is set, clients "
-                            + "need a token.")
-            .live();
-
-    static final Option<String> WRITE_TOKEN_FILE = OPTIONS.define(HTTP, "writeTokenFile", PathType.FILE)
-            .scopes(PROGRAM)
-            .description("The file of bearer tokens that allow reading and writing, one per line.")
-            .live();
-
-    static final Option<Boolean> SET_KV_BY_POST_ONLY = OPTIONS.define(HTTP, "setKvByPostOnly", Form.truth())
-            .scopes(PROGRAM)
-            .defaultValue(false)
-            .description("Whether `GET /set_kv` is rejected with status 405, so that only POST and PUT can write.")
-            .fixed();
-
-    static final Option<String> TLS_CERTIFICATE = OPTIONS.define(HTTP, "tlsCert", PathType.FILE)
-            .scopes(PROGRAM)
-            .defaultText("no TLS")
-            .description("The PEM file with the certificate chain for HTTPS. It is reloaded when it changes.")
-            .guidance("Turning TLS on or off needs a restart.")
-            .live();
-
-    static final Option<String> TLS_KEY = OPTIONS.define(HTTP, "tlsKey", PathType.FILE)
-            .scopes(PROGRAM)
-            .defaultText("no TLS")
-            .description("The PEM file with the unencrypted RSA or EC private key for HTTPS.")
-            .live();
-
     /** The keys that most users need, which the help text lists first. */
     private static final List<String> LEADING_KEYS =
             List.of("listen-addr", "gossip-addr", "advertise-addr", "seed", "interval-ms");
@@ -165,16 +126,22 @@ public final class ProgramOptionTable {
 
     private ProgramOptionTable() {}
 
-    /** {@return the key of one of these rows} */
+    /** {@return the key of one of these rows, or of a row of {@link HttpOptionTable}} */
     static ConfigKey key(Option<?> option) {
-        return ConfigKey.of(OPTIONS, option).orElseThrow();
+        return ConfigKey.of(OPTIONS, option)
+                .or(() -> ConfigKey.of(HttpOptionTable.OPTIONS, option))
+                .orElseThrow();
     }
 
     private static ConfigKeyCatalog allKeys() {
-        ConfigKeyCatalog inTableOrder = new ConfigKeyCatalog(
-                Stream.of(NodeOptionTable.OPTIONS, OPTIONS, WebOptionTable.OPTIONS, WebOptionTable.SECURITY_OPTIONS)
-                        .flatMap(table -> ConfigKeyCatalog.of(table).all().stream())
-                        .toList());
+        ConfigKeyCatalog inTableOrder = new ConfigKeyCatalog(Stream.of(
+                        NodeOptionTable.OPTIONS,
+                        OPTIONS,
+                        HttpOptionTable.OPTIONS,
+                        WebOptionTable.OPTIONS,
+                        WebOptionTable.SECURITY_OPTIONS)
+                .flatMap(table -> ConfigKeyCatalog.of(table).all().stream())
+                .toList());
         Stream<ConfigKey> leading =
                 LEADING_KEYS.stream().map(name -> inTableOrder.find(name).orElseThrow());
         return new ConfigKeyCatalog(

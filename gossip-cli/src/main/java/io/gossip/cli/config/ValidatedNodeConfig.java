@@ -13,8 +13,9 @@ import io.gossip.eventbus.ServiceOffer;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;
-import io.gossip.web.internal.admin.TokenFile;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.gossip.web.internal.settings.HttpOptionTable;
+import io.gossip.web.internal.settings.TokenFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -182,7 +183,7 @@ public record ValidatedNodeConfig(LayeredConfiguration configuration, MemberLibr
     /** {@return the tokens that the file of a role has now; empty if it is unusable} */
     private Optional<List<String>> readTokens(TokenRole role) {
         String file = configuration
-                .toJson(ProgramOptionTable.OPTIONS)
+                .toJson(HttpOptionTable.OPTIONS)
                 .getString(WebOptionsTranslator.tokenFileOption(role).name());
         if (file == null) {
             return Optional.of(List.of());

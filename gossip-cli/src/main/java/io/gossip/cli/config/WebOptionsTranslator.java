@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
-import static io.gossip.cli.config.ProgramOptionTable.READ_TOKEN_FILE;
-import static io.gossip.cli.config.ProgramOptionTable.SET_KV_BY_POST_ONLY;
-import static io.gossip.cli.config.ProgramOptionTable.TLS_CERTIFICATE;
-import static io.gossip.cli.config.ProgramOptionTable.TLS_KEY;
-import static io.gossip.cli.config.ProgramOptionTable.WRITE_TOKEN_FILE;
+import static io.gossip.web.internal.settings.HttpOptionTable.READ_TOKEN_FILE;
+import static io.gossip.web.internal.settings.HttpOptionTable.SET_KV_BY_POST_ONLY;
+import static io.gossip.web.internal.settings.HttpOptionTable.TLS_CERTIFICATE;
+import static io.gossip.web.internal.settings.HttpOptionTable.TLS_KEY;
+import static io.gossip.web.internal.settings.HttpOptionTable.WRITE_TOKEN_FILE;
 
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.config.internal.file.SmallFileReader;
@@ -19,7 +19,8 @@ import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;
 import io.gossip.web.WebOptionTable;
 import io.gossip.web.WebSecurityOptions;
-import io.gossip.web.internal.admin.TokenFile;
+import io.gossip.web.internal.settings.HttpOptionTable;
+import io.gossip.web.internal.settings.TokenFile;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,12 +35,12 @@ final class WebOptionsTranslator {
     /**
      * Returns the options of the HTTP API. Blocks.
      *
-     * @param program the values of {@link ProgramOptionTable}
+     * @param http the values of {@link HttpOptionTable}
      * @param errors receives the errors; if there are any, the result must not be used
      */
     static GossipWebOptions webOptions(
             LayeredConfiguration configuration,
-            OptionValueStore program,
+            OptionValueStore http,
             HostPort address,
             ValidationErrorCollector errors) {
         JsonObject json = configuration
@@ -48,17 +49,17 @@ final class WebOptionsTranslator {
         GossipWebOptions web = new GossipWebOptions(json)
                 .setHost(address.host())
                 .setPort(address.port())
-                .setSetKeyByGet(!program.get(SET_KV_BY_POST_ONLY));
+                .setSetKeyByGet(!http.get(SET_KV_BY_POST_ONLY));
         web.setAdvertiseAddress(MemberLibraryOptions.canonical(web.getAdvertiseAddress()));
         List<AccessToken> tokens = new ArrayList<>();
         for (TokenRole role : TokenRole.values()) {
-            String file = program.find(tokenFileOption(role));
+            String file = http.find(tokenFileOption(role));
             if (file != null) {
                 web.getSecurity().setTokenRequired(true);
                 tokens.addAll(readTokens(Path.of(file), role, errors));
             }
         }
-        configureTls(web.getSecurity().setTokens(tokens), program, errors);
+        configureTls(web.getSecurity().setTokens(tokens), http, errors);
         return web;
     }
 
@@ -73,7 +74,9 @@ final class WebOptionsTranslator {
     static List<AccessToken> readTokens(Path file, TokenRole role, ValidationErrorCollector errors) {
         String flag = ProgramOptionTable.key(tokenFileOption(role)).flag();
         try {
-            return TokenFile.read(file, role, error -> errors.add(flag, error));
+            return TokenFile.read(file, error -> errors.add(flag, error)).stream()
+                    .map(token -> new AccessToken(token, role))
+                    .toList();
         } catch (IOException unreadable) {
             addUnreadable(flag, file, unreadable, errors);
             return List.of();
@@ -81,9 +84,9 @@ final class WebOptionsTranslator {
     }
 
     private static void configureTls(
-            WebSecurityOptions security, OptionValueStore program, ValidationErrorCollector errors) {
-        Path certificate = regularFile(TLS_CERTIFICATE, program, errors);
-        Path key = regularFile(TLS_KEY, program, errors);
+            WebSecurityOptions security, OptionValueStore http, ValidationErrorCollector errors) {
+        Path certificate = regularFile(TLS_CERTIFICATE, http, errors);
+        Path key = regularFile(TLS_KEY, http, errors);
         if (certificate != null && key != null) {
             security.setTls(certificate.toString(), key.toString());
         } else if (certificate != null || key != null) {
@@ -93,8 +96,8 @@ final class WebOptionsTranslator {
 
     /** Returns the path that an option names, or null if it is not set. Records an error unless the path is a regular file. */
     private static @Nullable Path regularFile(
-            Option<String> option, OptionValueStore program, ValidationErrorCollector errors) {
-        String name = program.find(option);
+            Option<String> option, OptionValueStore http, ValidationErrorCollector errors) {
+        String name = http.find(option);
         if (name == null) {
             return null;
         }

@@ -7,6 +7,8 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 
 /** The source of the problem with changed files that could not be applied. The code that reloads them attaches it to the node. */
 @FunctionalInterface
@@ -28,6 +30,21 @@ public interface ReloadHealth {
     }
 
     static void attach(GossipNode node, ReloadHealth source) {
-        NodeInternals.of(node).attach(ReloadHealth.class, source);
+        ((Sources) NodeInternals.of(node).attachIfAbsent(ReloadHealth.class, Sources::new)).all.add(source);
+    }
+
+    /** The sources of one node, which can have several HTTP servers. */
+    final class Sources implements ReloadHealth {
+        private final Set<ReloadHealth> all = new CopyOnWriteArraySet<>();
+
+        private Sources() {}
+
+        @Override
+        public List<String> rejected() {
+            return all.stream()
+                    .flatMap(source -> source.rejected().stream())
+                    .distinct()
+                    .toList();
+        }
     }
 }

@@ -18,6 +18,7 @@ public final class ProcessSettings {
     private final Supplier<Properties> properties;
     private final Set<String> settled = ConcurrentHashMap.newKeySet();
     private volatile boolean isClaimed;
+    private volatile boolean expectsHttp;
 
     /** Creates the settings of a process. Its properties can change while it runs. */
     public ProcessSettings(Map<String, String> variables, Supplier<Properties> properties) {
@@ -58,5 +59,15 @@ public final class ProcessSettings {
     /** {@return whether the program has called {@link #claim}} */
     public boolean isClaimed() {
         return isClaimed;
+    }
+
+    /** Records that the application may read the HTTP settings after its node has started. */
+    public void expectHttp() {
+        expectsHttp = true;
+    }
+
+    /** {@return whether {@link #expectHttp} was called} */
+    public boolean expectsHttp() {
+        return expectsHttp;
     }
 }

@@ -37,18 +37,26 @@ public final class EmbeddedNodeConfigReader {
      * Everything that a process sets.
      *
      * @param settings for each key, the setting with the highest precedence, which may be invalid
+     * @param unread the same for the {@link HttpKeys} that none of the tables has
      * @param fileSource the property or variable that names the file
      */
-    record Found(List<RawSetting> settings, String fileSource, ParsedConfigFile file, List<Unknown> unknown) {}
+    record Found(
+            List<RawSetting> settings,
+            List<RawSetting> unread,
+            String fileSource,
+            ParsedConfigFile file,
+            List<Unknown> unknown) {}
 
     /** A property or variable that has the prefix of the settings, but is none of them. */
     record Unknown(String kind, String name, String value, Optional<String> suggestion) {}
 
     private final ConfigKeyCatalog keys;
 
-    /** Creates a reader for the keys of a table. */
-    public EmbeddedNodeConfigReader(OptionTable table) {
-        keys = ConfigKeyCatalog.of(table);
+    /** Creates a reader for the keys of some tables. */
+    public EmbeddedNodeConfigReader(OptionTable... tables) {
+        keys = new ConfigKeyCatalog(Stream.concat(Stream.of(tables), Stream.of(HttpKeys.UNCHECKED))
+                .flatMap(table -> ConfigKeyCatalog.of(table).all().stream())
+                .toList());
     }
 
     /**
@@ -60,15 +68,21 @@ public final class EmbeddedNodeConfigReader {
      * @throws IllegalArgumentException with all errors, each naming its property, variable or line
      */
     public JsonObject read(Properties properties, Map<String, String> environment) {
+        JsonObject json = new JsonObject();
+        settings(properties, environment)
+                .forEach(setting -> json.put(setting.key().option().name(), setting.toJson()));
+        return json;
+    }
+
+    /** Like {@link #read}, but keeps the table and the source of each setting. */
+    public List<RawSetting> settings(Properties properties, Map<String, String> environment) {
         Found found = find(properties, environment);
         List<String> errors = new ArrayList<>(found.file().errors());
         found.settings().forEach(setting -> errors.addAll(setting.errors()));
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(ErrorMessageSecretRedactor.of(String.join("; ", errors)));
         }
-        JsonObject json = new JsonObject();
-        found.settings().forEach(setting -> json.put(setting.key().option().name(), setting.toJson()));
-        return json;
+        return found.settings();
     }
 
     /** Like {@link #read}, but does not validate. */
@@ -84,9 +98,12 @@ public final class EmbeddedNodeConfigReader {
         Stream.of(file.settings(), variables.settings(), fromProperties(properties))
                 .flatMap(List::stream)
                 .forEach(setting -> effective.put(setting.key(), setting));
-        List<RawSetting> settings = keys.all().stream()
+        List<RawSetting> settings = new ArrayList<>();
+        List<RawSetting> unread = new ArrayList<>();
+        keys.all().stream()
                 .flatMap(key -> Stream.ofNullable(effective.get(key)))
-                .toList();
+                .forEach(
+                        setting -> (setting.key().table().equals(HttpKeys.UNCHECKED) ? unread : settings).add(setting));
 
         List<Unknown> unknown = new ArrayList<>();
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
@@ -110,7 +127,7 @@ public final class EmbeddedNodeConfigReader {
                     keys.suggest(key).map(ConfigKey::variable)));
         }
         String fileSource = properties.getProperty(FILE_PROPERTY) != null ? FILE_PROPERTY : ConfigFileReader.VARIABLE;
-        return new Found(settings, fileSource, file, unknown);
+        return new Found(settings, unread, fileSource, file, unknown);
     }
 
     private List<RawSetting> fromProperties(Properties properties) {

@@ -14,6 +14,7 @@ import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ public final class IgnoredSettings {
     private final OptionValueStore used;
     private final Scope scope;
     private final ProcessSettings process;
+    private volatile List<String> httpNames = List.of();
 
     /** Creates the check for a node with the given values, which are not copied. */
     public IgnoredSettings(OptionTable table, OptionValueStore used, Scope scope, ProcessSettings process) {
@@ -71,7 +73,9 @@ public final class IgnoredSettings {
         found.file().warnings().stream().filter(process::settle).forEach(warnings::add);
         if (!overridden.isEmpty()) {
             warnings.add("This member ignores " + list(overridden) + ", because it has other options from code or JSON."
-                    + " To use the settings of the process, start from GossipNodeOptions.ofProcess(), and do not"
+                    + " To use the settings of the process, start from "
+                    + (scope == Scope.VERTICLE ? "GossipOptions.ofProcess() or " : "")
+                    + "GossipNodeOptions.ofProcess(), and do not"
                     + " override them. Otherwise, remove them if no other member of this process uses them");
         }
         if (!outOfScope.isEmpty()) {
@@ -88,7 +92,26 @@ public final class IgnoredSettings {
                                         + " it, correct its name or remove it"));
             }
         }
+        httpNames = found.unread().stream()
+                .filter(setting -> !texts.containsAll(setting.items()))
+                .map(setting -> setting.origin().name(setting.key()))
+                .toList();
         return warnings;
+    }
+
+    /** {@return whether {@link #warnings} has found HTTP settings} */
+    public boolean hasHttpSettings() {
+        return !httpNames.isEmpty();
+    }
+
+    /** {@return the warning for those HTTP settings that the process has not read by now} Does not block. */
+    public Optional<String> httpWarning() {
+        List<String> unread = httpNames.stream().filter(process::settle).toList();
+        return unread.isEmpty()
+                ? Optional.empty()
+                : Optional.of("This member ignores " + list(unread)
+                        + ", because the application has not called GossipWebOptions.ofProcess(). To use the HTTP settings of"
+                        + " the process, pass its result to the GossipWebVerticle. Otherwise, remove them");
     }
 
     private boolean isUsed(RawSetting setting) {

@@ -12,10 +12,13 @@ import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
+import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
+import io.gossip.web.TokenRole;
 import io.gossip.web.internal.api.HostNames;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.gossip.web.internal.settings.TokenFiles;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -41,7 +44,6 @@ import org.jspecify.annotations.Nullable;
 public final class AdminVerticle extends VerticleBase implements AdminServer {
     private static final Logger LOG = VertxAwareLoggerFactory.of(AdminVerticle.class);
     private static final String PREFIX = "gossip.admin";
-    private static final long TOKEN_POLL_MILLIS = 1_000;
 
     private final Promise<Void> nodeStarted = Promise.promise();
     private volatile GossipNodeOptions options = new GossipNodeOptions();
@@ -49,7 +51,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     private final List<VerticleBase> children = new ArrayList<>();
     private @Nullable AdminMeters meters;
     private Future<Void> starting = Future.succeededFuture();
-    private ReloadHealth reloads = List::of;
+    private final TokenFiles<TokenRole> tokens = new TokenFiles<>("The admin server");
     private boolean isStopped;
 
     @Override
@@ -65,7 +67,9 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
 
     @Override
     public Future<?> start() {
-        return Workers.IO.call(vertx, () -> new AdminTokens(options)).compose(this::deployWeb);
+        return Workers.IO
+                .call(vertx, () -> tokens.addAdminFiles(options, TokenRole.READ, TokenRole.WRITE))
+                .compose(read -> deployWeb());
     }
 
     private static Future<Void> start(VerticleBase verticle, Context context) {
@@ -80,6 +84,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     @Override
     public Future<?> stop() {
         isStopped = true;
+        tokens.close();
         return starting.transform(started -> {
             Future<Void> stopped = Future.succeededFuture();
             for (VerticleBase child : children) {
@@ -97,16 +102,15 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
         }
     }
 
-    private Future<?> deployWeb(AdminTokens tokens) {
+    private Future<?> deployWeb() {
         HostPort address = HostPort.parse("adminAddress", Objects.requireNonNull(options.getAdminAddress()));
-        if (!tokens.areRequired() && !isPrivate(address)) {
+        if (!tokens.areRequired() && !HttpAddressAdvertiser.isPrivate(address)) {
             throw new IllegalArgumentException("admin-addr is " + address + ", which other machines may reach, but no"
                     + " token protects it. Set admin-read-token-file (GOSSIP_ADMIN_READ_TOKEN_FILE) or"
                     + " admin-write-token-file to a file with one token per line, or use 127.0.0.1:" + address.port());
         }
         GossipWebOptions webOptions = webOptions(address, options);
-        webOptions.getSecurity().setTokens(tokens.current()).setTokenRequired(tokens.areRequired());
-        reloads = tokens;
+        webOptions.getSecurity().setTokens(tokens.current(AccessToken::new)).setTokenRequired(tokens.areRequired());
         GossipWebVerticle web = new GossipWebVerticle(webOptions);
         serving = web.serveAfter(nodeStarted.future());
         measure(web);
@@ -114,17 +118,11 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
                 .recover(failure -> Future.failedFuture(new IllegalStateException(
                         "Cannot start the admin server of admin-addr (GOSSIP_ADMIN_ADDR): " + failure.getMessage(),
                         failure)))
-                .onSuccess(deployed -> {
-                    if (tokens.areRequired()) {
-                        watch(tokens, web);
-                    }
-                });
-    }
-
-    /** A name below {@code localhost} is resolved like any other, and so could lead to another interface. */
-    private static boolean isPrivate(HostPort address) {
-        return HttpAddressAdvertiser.isLoopback(address.host())
-                && (address.literal().isPresent() || address.host().equalsIgnoreCase("localhost"));
+                .onSuccess(deployed -> tokens.watch(vertx, () -> {
+                    GossipWebOptions wanted = web.options();
+                    wanted.getSecurity().setTokens(tokens.current(AccessToken::new));
+                    return web.reconfigure(wanted);
+                }));
     }
 
     static GossipWebOptions webOptions(HostPort address, GossipNodeOptions node) {
@@ -156,25 +154,6 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
         }
     }
 
-    private void watch(AdminTokens tokens, GossipWebVerticle web) {
-        vertx.setTimer(
-                TOKEN_POLL_MILLIS,
-                timer -> Workers.IO.call(vertx, tokens::reload).onComplete(reloaded -> {
-                    if (isStopped) {
-                        return;
-                    }
-                    watch(tokens, web);
-                    if (reloaded.failed()) {
-                        LOG.log(Level.WARNING, "The admin server could not check its token files", reloaded.cause());
-                    } else if (reloaded.result()) {
-                        GossipWebOptions wanted = web.options();
-                        wanted.getSecurity().setTokens(tokens.current());
-                        web.reconfigure(wanted)
-                                .onSuccess(applied -> LOG.log(Level.INFO, "The admin server has reloaded its tokens"));
-                    }
-                }));
-    }
-
     @Override
     public Future<Void> serve(GossipNode node) {
         Promise<Void> served = Promise.promise();
@@ -189,7 +168,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     }
 
     private void deployMember(GossipNode node) {
-        ReloadHealth.attach(node, reloads);
+        ReloadHealth.attach(node, tokens);
         // The join has already waited for peers, and the first member of a cluster must become ready without one.
         GossipVerticle member =
                 new GossipVerticle(new GossipOptions().setAddressPrefix(PREFIX).setReadyTimeoutMillis(1), node);

@@ -16,6 +16,7 @@ import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
+import io.gossip.web.internal.settings.TokenFiles;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Completable;
@@ -273,7 +274,7 @@ class AdminServerIT {
         assertThat(send(HttpMethod.DELETE, port, "/api/v1/keys/absent", WRITER).statusCode())
                 .isEqualTo(404);
 
-        try (CapturedWarnings warnings = new CapturedWarnings(AdminTokens.class.getName())) {
+        try (CapturedWarnings warnings = new CapturedWarnings(TokenFiles.class.getName())) {
             Files.writeString(readers, "");
             warnings.await("keeps its previous tokens");
         }

@@ -1,0 +1,156 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web;
+
+import static io.gossip.web.internal.settings.HttpOptionTable.LISTEN_ADDRESS;
+import static io.gossip.web.internal.settings.HttpOptionTable.READ_TOKEN_FILE;
+import static io.gossip.web.internal.settings.HttpOptionTable.TLS_CERTIFICATE;
+import static io.gossip.web.internal.settings.HttpOptionTable.TLS_KEY;
+import static io.gossip.web.internal.settings.HttpOptionTable.WRITE_TOKEN_FILE;
+
+import io.gossip.common.internal.status.ReloadHealth;
+import io.gossip.config.internal.value.OptionValueStore;
+import io.gossip.eventbus.GossipAddresses;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.node.ClusteredVertxMarker;
+import io.gossip.transport.internal.security.TlsKeyPair;
+import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.gossip.web.internal.settings.TokenFiles;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * Decides who may use a web verticle that has the {@linkplain GossipWebOptions#ofProcess options of the process}.
+ *
+ * <p>Its own tokens come from code, or else from the token files. Beside a cluster manager, it serves the same member as the
+ * admin server, and must not be a way around that server's tokens. If those are set, they are therefore an upper bound, and
+ * apply unchanged unless the verticle has tokens of its own. The result is computed from the current options and files, so no
+ * reconfiguration or reload can drop one of the rules.
+ */
+final class ProcessAccess {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(ProcessAccess.class);
+    private static final String SERVER = "The HTTP API";
+
+    private final Vertx vertx;
+    private final HttpSettings settings;
+    private final TokenFiles<TokenRole> own = new TokenFiles<>(SERVER);
+    private final TokenFiles<TokenRole> admin = new TokenFiles<>(SERVER);
+
+    /** Reads the files. Blocks, and throws an {@link IllegalArgumentException} that names an unusable or unsafe setting. */
+    ProcessAccess(Vertx vertx, HttpSettings settings, GossipWebOptions options) {
+        this.vertx = vertx;
+        this.settings = settings;
+        OptionValueStore files = settings.values();
+        own.add(settings.source(READ_TOKEN_FILE), files.find(READ_TOKEN_FILE), TokenRole.READ)
+                .add(settings.source(WRITE_TOKEN_FILE), files.find(WRITE_TOKEN_FILE), TokenRole.WRITE);
+        if (ClusteredVertxMarker.isIn(vertx)) {
+            GossipNode manager = ClusteredVertxMarker.node(vertx, GossipNode.class)
+                    .orElseThrow(
+                            () -> new IllegalStateException(
+                                    "the node of the cluster manager is not running: deploy the web verticle after Vert.x is clustered and before it closes"));
+            admin.addAdminFiles(manager.options(), TokenRole.READ, TokenRole.WRITE);
+        }
+        checkTls(options.getSecurity(), files);
+        checkTokens(options);
+    }
+
+    private void checkTls(WebSecurityOptions security, OptionValueStore files) {
+        String certificate = files.find(TLS_CERTIFICATE);
+        if (certificate != null && certificate.equals(security.getTlsCertificatePath())) {
+            try {
+                TlsKeyPair.read(vertx, certificate, Objects.requireNonNull(security.getTlsKeyPath()));
+            } catch (IllegalStateException unusable) {
+                throw new IllegalArgumentException(
+                        settings.source(TLS_CERTIFICATE) + " and " + settings.source(TLS_KEY) + ": "
+                                + unusable.getMessage(),
+                        unusable);
+            }
+        }
+    }
+
+    private void checkTokens(GossipWebOptions options) {
+        List<AccessToken> wanted = ownTokens(options);
+        if (wanted.isEmpty() && !admin.areRequired() && !HttpAddressAdvertiser.isPrivate(address(options))) {
+            throw new IllegalArgumentException(addressSource(options) + " is " + address(options)
+                    + ", which other machines may reach, but no token protects it. Set read-token-file"
+                    + " (GOSSIP_READ_TOKEN_FILE) or write-token-file to a file with one token per line, or use"
+                    + " 127.0.0.1:" + options.getPort());
+        }
+        if (!effective(options).getSecurity().getTokens().containsAll(wanted)) {
+            LOG.log(
+                    Level.WARNING,
+                    "The HTTP API refuses or restricts some of its own tokens, because it grants nothing that the"
+                            + " admin server's tokens would refuse. Add them to admin-read-token-file or admin-write-token-file");
+        }
+    }
+
+    /** Returns the failure to bind the port, with the setting to change. */
+    Throwable withSource(Throwable failure, GossipWebOptions options) {
+        return new IllegalStateException(addressSource(options) + ": " + failure.getMessage(), failure);
+    }
+
+    private String addressSource(GossipWebOptions options) {
+        return options.getHost().equals(settings.address().host())
+                ? settings.source(LISTEN_ADDRESS)
+                : "the address in GossipWebOptions";
+    }
+
+    private static HostPort address(GossipWebOptions options) {
+        return new HostPort(options.getHost(), options.getPort());
+    }
+
+    /** Returns a copy of the options with the tokens that apply now. */
+    GossipWebOptions effective(GossipWebOptions options) {
+        List<AccessToken> tokens = ownTokens(options);
+        boolean hasOwn =
+                own.areRequired() || !tokens.isEmpty() || options.getSecurity().isTokenRequired();
+        if (admin.areRequired()) {
+            List<AccessToken> bound = admin.current(AccessToken::new);
+            tokens = hasOwn ? within(bound, tokens) : bound;
+        }
+        GossipWebOptions copy = new GossipWebOptions(options);
+        copy.getSecurity()
+                .setTokens(tokens)
+                .setTokenRequired(hasOwn || admin.areRequired() || !HttpAddressAdvertiser.isPrivate(address(options)));
+        return copy;
+    }
+
+    private List<AccessToken> ownTokens(GossipWebOptions options) {
+        List<AccessToken> ofCode = options.getSecurity().getTokens();
+        return ofCode.isEmpty() ? own.current(AccessToken::new) : ofCode;
+    }
+
+    private static List<AccessToken> within(List<AccessToken> bound, List<AccessToken> tokens) {
+        return tokens.stream()
+                .map(token -> bound.contains(token) ? token : new AccessToken(token.token(), TokenRole.READ))
+                .filter(token ->
+                        bound.stream().anyMatch(allowed -> allowed.token().equals(token.token())))
+                .toList();
+    }
+
+    /** Calls {@code apply} on the current context whenever a token file has changed. */
+    void watch(Supplier<Future<?>> apply) {
+        own.watch(vertx, apply);
+        admin.watch(vertx, apply);
+    }
+
+    /** Makes a rejected token file a problem of the member. */
+    void reportTo(String addressPrefix) {
+        VertxLocalMemberRegistry.node(vertx, new GossipAddresses(addressPrefix)).ifPresent(node -> {
+            ReloadHealth.attach(node, own);
+            ReloadHealth.attach(node, admin);
+        });
+    }
+
+    void close() {
+        own.close();
+        admin.close();
+    }
+}

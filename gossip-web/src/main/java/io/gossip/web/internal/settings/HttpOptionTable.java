@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.settings;
+
+import static io.gossip.transport.option.ConfigKeyMetadata.Scope.PROGRAM;
+import static io.gossip.transport.option.ConfigKeyMetadata.Scope.VERTICLE;
+import static io.gossip.transport.option.ConfigKeyMetadata.Topic.HTTP;
+
+import io.gossip.config.internal.type.AddressType;
+import io.gossip.config.internal.type.PathType;
+import io.gossip.transport.HostPort;
+import io.gossip.transport.option.Form;
+import io.gossip.transport.option.Option;
+import io.gossip.transport.option.OptionTable;
+
+/** The HTTP keys that have no option of the same form in Java, such as an address that becomes a host and a port. */
+public final class HttpOptionTable {
+    public static final OptionTable OPTIONS = new OptionTable();
+
+    public static final Option<String> LISTEN_ADDRESS = OPTIONS.define(
+                    HTTP, "listenAddr", new AddressType(HostPort::parse))
+            .scopes(PROGRAM, VERTICLE)
+            .flagAlias("--listen_addr")
+            .defaultValue("127.0.0.1:10000")
+            .description("The address on which the HTTP API listens.")
+            .guidance("Set token files before you listen on an address that others can reach, because otherwise every "
+                    + "client can write. A verticle does not start there without tokens.")
+            .fixed();
+
+    public static final Option<String> READ_TOKEN_FILE = OPTIONS.define(HTTP, "readTokenFile", PathType.FILE)
+            .scopes(PROGRAM, VERTICLE)
+            .description(
+                    "The file of bearer tokens that allow reading, one per line. If either token file is set, clients "
+                            + "need a token.")
+            .live();
+
+    public static final Option<String> WRITE_TOKEN_FILE = OPTIONS.define(HTTP, "writeTokenFile", PathType.FILE)
+            .scopes(PROGRAM, VERTICLE)
+            .description("The file of bearer tokens that allow reading and writing, one per line.")
+            .live();
+
+    public static final Option<Boolean> SET_KV_BY_POST_ONLY = OPTIONS.define(HTTP, "setKvByPostOnly", Form.truth())
+            .scopes(PROGRAM, VERTICLE)
+            .defaultValue(false)
+            .description("Whether `GET /set_kv` is rejected with status 405, so that only POST and PUT can write.")
+            .fixed();
+
+    public static final Option<String> TLS_CERTIFICATE = OPTIONS.define(HTTP, "tlsCert", PathType.FILE)
+            .scopes(PROGRAM, VERTICLE)
+            .defaultText("no TLS")
+            .description("The PEM file with the certificate chain for HTTPS. It is reloaded when it changes.")
+            .guidance("Turning TLS on or off needs a restart.")
+            .live();
+
+    public static final Option<String> TLS_KEY = OPTIONS.define(HTTP, "tlsKey", PathType.FILE)
+            .scopes(PROGRAM, VERTICLE)
+            .defaultText("no TLS")
+            .description("The PEM file with the unencrypted RSA or EC private key for HTTPS.")
+            .live();
+
+    private HttpOptionTable() {}
+}
