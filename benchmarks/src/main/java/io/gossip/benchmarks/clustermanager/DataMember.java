@@ -41,7 +41,7 @@ public final class DataMember {
     private static final int MAX_ENTRIES = 200_000;
 
     /** On two cores the common pool has one thread by default, and Hazelcast then starts a thread for each operation. */
-    private static final String COMMON_POOL = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
+    static final String COMMON_POOL = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
 
     private final Vertx vertx;
     private final ClusterManager manager;
