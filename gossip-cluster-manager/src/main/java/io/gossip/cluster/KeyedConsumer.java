@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyedConsumer {
     private static final Logger LOG = VertxAwareLoggerFactory.of(KeyedBus.class);
+    /** A documented limit of a stop, which must not grow. The consumer stops in any case. */
     private static final Duration SUSPENDED_CALL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Vertx vertx;

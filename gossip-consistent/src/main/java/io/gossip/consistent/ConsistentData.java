@@ -2,6 +2,7 @@
 package io.gossip.consistent;
 
 import io.gossip.common.internal.lifecycle.Draining;
+import io.gossip.common.internal.lifecycle.LockUse;
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.ConsistentCapacity;
@@ -200,6 +201,7 @@ public final class ConsistentData implements GroupPart {
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
             NodeInternals.of(node).attach(ConsistentDirectory.class, data.directory);
             NodeInternals.of(node).attach(ConsistentCapacity.class, data.directory);
+            NodeInternals.of(node).attach(LockUse.class, data.member::mayBeHolder);
             NodeInternals.of(node).attach(LockHealth.class, data.locks.orphans());
             NodeInternals.of(node)
                     .attach(StorageAdmin.class, new RaftStorageAdmin(joined.monitor(), data.backups, data.operations));

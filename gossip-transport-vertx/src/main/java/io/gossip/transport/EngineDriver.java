@@ -66,7 +66,9 @@ final class EngineDriver {
     private static final long FIRST_LOOKUP_MILLIS = 5_000;
 
     private static final long ALONE_WARNING_MILLIS = 3_000;
+    /** A limit of a stop. Members that have missed the leave learn of it from others, or detect a failure. */
     private static final long LEAVE_TIMEOUT_MILLIS = 2_000;
+
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final Future<Void> DONE = Future.succeededFuture();
 

@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
 final class NodeAddressSelector {
     private static final GossipAddress DEFAULT = GossipAddress.parse(GossipNodeOptions.DEFAULT_LISTEN_ADDRESS);
 
-    /** A slow name server must not block the start. */
+    /**
+     * A slow name server must not block the start. The address is then chosen from the routes, which fails only if they are
+     * ambiguous.
+     */
     private static final long CHOICE_TIMEOUT_MILLIS = 5_000;
 
     /** Shorter, because the start does not need the result of a check. */

@@ -256,6 +256,65 @@ class SilentMemberTest {
         });
     }
 
+    @Test
+    void aKeyedConsumerUnregistersBesideASenderWithASlowLink() {
+        run("0.6", trio -> {
+            var consumer = trio.fleet.at(trio.consumer, vertx -> {
+                var registered = KeyedBus.create(vertx, "keyed").consumer(job -> job.reply(""));
+                return registered.completion().map(registered);
+            });
+            trio.fleet.at(trio.sender, vertx -> KeyedBus.create(vertx, "keyed").request("key", ""));
+            trio.simulation.sleep(ofSeconds(1));
+            trio.simulation.network().delay(trio.sender.host(), ofMillis(600));
+
+            Future<Void> unregistered = trio.consumer.call(vertx -> consumer.unregister());
+            trio.simulation.await(unregistered::isComplete);
+
+            assertThat(unregistered.cause()).isNull();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWriteWaitsForASlowCatchUpUnlessItsMemberHeldALock(boolean holdsLock) {
+        Fleet.run(1, fleet -> {
+            fleet.options.setDefaults("0.7");
+            fleet.start(3, 0);
+            Member paused = fleet.data.get(0);
+            if (holdsLock) {
+                fleet.at(paused, vertx -> vertx.sharedData().getLock("lock"));
+            }
+            Fault pause = paused.pause();
+            fleet.simulation.sleep(ofSeconds(12));
+            IntStream.range(0, 600).forEach(i -> fleet.put(fleet.data.get(1), Fleet.SESSIONS, "key" + i));
+            fleet.simulation.network().throttle(paused.host(), 50_000);
+            Future<Void> write = paused.call(SilentMemberTest::put);
+            pause.end();
+            fleet.simulation.sleep(ofSeconds(9));
+
+            if (holdsLock) {
+                assertThat(write.cause()).isInstanceOf(TimeoutException.class);
+            } else {
+                assertThat(write.isComplete()).isFalse();
+                fleet.simulation.await(write);
+            }
+        });
+    }
+
+    @Test
+    void theMapOperationsOfALiteMemberOutlastAnOutage() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setDefaults("0.7");
+            fleet.start(3, 1);
+            Member lite = fleet.workers.get(0);
+            fleet.simulation.network().partition(List.of(lite.host())).endAfter(ofSeconds(30));
+
+            fleet.put(lite, "first use", "key");
+
+            assertThat(fleet.size(fleet.data.get(0), "first use")).isOne();
+        });
+    }
+
     private static Future<Void> put(Vertx vertx) {
         return vertx.sharedData().getAsyncMap(Fleet.SESSIONS).compose(map -> map.put("key", "value"));
     }

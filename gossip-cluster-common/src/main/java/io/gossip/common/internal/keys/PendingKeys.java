@@ -20,6 +20,7 @@ public final class PendingKeys {
     /** The wait if nothing shows that the member has further keys. */
     private static final long SHORT_WAIT_MILLIS = 3_000;
 
+    /** The wait for the expected keys of a live member. It only bounds a delay: the caller then goes on without them. */
     private static final long LONG_WAIT_MILLIS = 30_000;
 
     private PendingKeys() {}

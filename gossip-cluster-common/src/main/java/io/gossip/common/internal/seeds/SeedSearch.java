@@ -26,12 +26,18 @@ public final class SeedSearch {
     /** The interval at which {@link #poll} must be called. */
     public static final long POLL_MILLIS = 10;
 
-    /** The wait for a response from the seed nodes, after their names have been looked up again. */
+    /**
+     * The wait for a response from the seed nodes, after their names have been looked up again. It is part of a stop, so it must
+     * not grow.
+     */
     private static final long SEED_TIMEOUT_MILLIS = 500;
 
+    /** A slower lookup is not cancelled, and the search goes on with the addresses that it has. */
     private static final long LOOKUP_TIMEOUT_MILLIS = 1_500;
 
+    /** This and the next are intervals between repetitions, and end no wait. */
     private static final long PORT_TEST_MILLIS = 200;
+
     private static final long LOOKUP_INTERVAL_MILLIS = 2_000;
 
     /** When a partition heals, a seed node is live before the members that it introduces. */

@@ -57,13 +57,17 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #present} and the methods of {@link Recipients}.
  */
 public final class EventBusMemberAndConsumerRegistry implements Recipients {
-    /** A member that has not joined the bus this long after it was listed is assumed to have no cluster manager. */
+    /**
+     * A member that has not joined the bus this long after it was listed is assumed to have no cluster manager. A slower one is
+     * awaited again once it is on the bus, and its own join waits for this member's keys.
+     */
     private static final long NEW_MEMBER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** Spares the many connections of a joining member a check of the other end. */
     private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int CROWDED_CONSUMERS = 256;
+    /** It delays only the proportions among members, and never a route. */
     private static final long WEIGHT_DELAY_MILLIS = 500;
 
     private static final Member.Key<JoinAcknowledgement> ACKNOWLEDGEMENT = new Member.Key<>(

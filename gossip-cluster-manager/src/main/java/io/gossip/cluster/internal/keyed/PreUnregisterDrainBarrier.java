@@ -12,6 +12,7 @@ import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -25,8 +26,11 @@ import java.util.function.Supplier;
  */
 public final class PreUnregisterDrainBarrier {
     private static final String SENDER_PREFIX = "gossip.keyed-sender/";
+    /** A documented limit of a stop, which must not grow. The consumer stops in any case. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** The wait for the first response. It doubles after a failure, or a slow sender could never confirm. */
     private static final long RESPONSE_TIMEOUT_MILLIS = 1_000;
+
     private static final long POLL_MILLIS = 10;
 
     private final Vertx vertx;
@@ -62,15 +66,17 @@ public final class PreUnregisterDrainBarrier {
         Promise<Void> drained = Promise.promise();
         context.runOnContext(now -> {
             List<Future<Void>> senders = reachable.get().stream()
-                    .map(member -> Future.<Void>future(done -> poll(member, consumerAddress, deadlineNanos, done)))
+                    .map(member -> Future.<Void>future(
+                            done -> poll(member, consumerAddress, deadlineNanos, RESPONSE_TIMEOUT_MILLIS, done)))
                     .toList();
             Future.join(senders).<Void>mapEmpty().onComplete(drained);
         });
         return drained.future();
     }
 
-    private void poll(String member, String consumerAddress, long deadlineNanos, Promise<Void> done) {
-        DeliveryOptions options = new DeliveryOptions().setSendTimeout(RESPONSE_TIMEOUT_MILLIS);
+    private void poll(
+            String member, String consumerAddress, long deadlineNanos, long timeoutMillis, Promise<Void> done) {
+        DeliveryOptions options = new DeliveryOptions().setSendTimeout(timeoutMillis);
         vertx.eventBus()
                 .request(SENDER_PREFIX + member, consumerAddress, options)
                 .onComplete(response -> {
@@ -85,7 +91,14 @@ public final class PreUnregisterDrainBarrier {
                                 + " were answered. Check that the handler replies to every request,"
                                 + " and that the member is reachable on its event bus port"));
                     } else {
-                        vertx.setTimer(POLL_MILLIS, timer -> poll(member, consumerAddress, deadlineNanos, done));
+                        long remainingMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - environment.nanoTime());
+                        long nextMillis = Math.max(
+                                RESPONSE_TIMEOUT_MILLIS,
+                                Math.min(
+                                        response.failed() ? 2 * timeoutMillis : timeoutMillis,
+                                        remainingMillis + POLL_MILLIS));
+                        vertx.setTimer(
+                                POLL_MILLIS, timer -> poll(member, consumerAddress, deadlineNanos, nextMillis, done));
                     }
                 });
     }

@@ -75,7 +75,10 @@ public final class ClusterManagerRuntime {
      */
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The time to wait for messages that were sent before their senders knew that this member is closing. */
+    /**
+     * The time to wait for messages that were sent before their senders knew that this member is closing. It follows their
+     * acknowledgements, which take longer when the senders are slow.
+     */
     private static final long DRAIN_MILLIS = 20;
 
     /** Two gossip rounds. A request can arrive before the keys of its sender, and the reply needs that address. */

@@ -36,6 +36,7 @@ public final class ExitHandover {
     private static final Duration LIMIT =
             Duration.ofMillis(Patience.TIMEOUT_MILLIS).plusSeconds(5);
 
+    /** The handover goes on without the acknowledgement, and gossip still delivers the key. */
     private static final Duration ACKNOWLEDGEMENT_TIMEOUT = Duration.ofSeconds(1);
 
     private final Thread nodeThread = Thread.currentThread();

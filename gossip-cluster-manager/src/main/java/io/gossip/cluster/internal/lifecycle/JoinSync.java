@@ -27,13 +27,19 @@ final class JoinSync {
      */
     private static final long SEED_TIMEOUT_MILLIS = 200;
 
-    /** The wait for a member that may have entries, when only joining members or those without a cluster manager respond. */
+    /**
+     * The wait for a member that may have entries, when only joining members or those without a cluster manager respond. If none
+     * appears, the member starts, and merges with slower ones later.
+     */
     private static final long BUS_TIMEOUT_MILLIS = 1_000;
 
-    /** The wait for members that have not been heard from at all. */
+    /**
+     * The wait for members that have not been heard from at all. It begins again with each arrival, and the join then goes on
+     * without them.
+     */
     private static final long DISCOVERY_TIMEOUT_MILLIS = 3_000;
 
-    /** The wait for the first lookup of the seed names. */
+    /** The wait for the first lookup of the seed names. The join then goes on, and a later result is still used. */
     private static final long LOOKUP_TIMEOUT_MILLIS = 5_000;
 
     /** The wait for a live member's data, without progress. It outlasts the detection of a failed member. */

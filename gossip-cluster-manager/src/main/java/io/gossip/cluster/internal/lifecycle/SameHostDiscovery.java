@@ -25,7 +25,9 @@ import java.util.List;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class SameHostDiscovery {
+    /** The first interval, which doubles after the quick probes. */
     private static final long PROBE_MILLIS = 100;
+
     private static final int QUICK_PROBES = 10;
 
     /** The delay doubles after the quick probes, so a port that belongs to another program is left alone after 7 minutes. */

@@ -17,6 +17,7 @@ import java.util.Set;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class Backfills {
+    /** A reader that misses it only counts as lagging, and is asked again. */
     private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(1);
 
     private final GossipNode node;

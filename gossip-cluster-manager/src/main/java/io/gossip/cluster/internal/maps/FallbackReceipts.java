@@ -31,7 +31,9 @@ import java.util.Set;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class FallbackReceipts {
+    /** A reader that misses it is asked again, for as long as the handover lasts. */
     private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(1);
+
     private static final long ROUND_MILLIS = 200;
     private static final int HEARTBEATS = 5;
 

@@ -12,6 +12,9 @@ import java.util.function.LongSupplier;
 /**
  * The map operations that wait, within a limit of time and memory, for this member to catch up after a pause.
  *
+ * <p>A write gets its timestamp when it starts, so a longer wait would let a former lock holder replace its successor's value. While such
+ * an operation may be among them, {@code operation-timeout} therefore does not apply.
+ *
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class HeldOperations {
@@ -27,12 +30,13 @@ final class HeldOperations {
         }
     }
 
-    private record Held(long bytes, long sinceMillis, Runnable start, Consumer<Exception> fail) {}
+    private record Held(long bytes, long sinceMillis, boolean mayBeHolder, Runnable start, Consumer<Exception> fail) {}
 
     private final long maxBytes;
     private final LongSupplier runningMillis;
     private final Queue<Held> queue = new ArrayDeque<>();
     private long bytes;
+    private int ofHolders;
 
     HeldOperations(long maxBytes, LongSupplier runningMillis) {
         this.maxBytes = maxBytes;
@@ -44,16 +48,18 @@ final class HeldOperations {
     }
 
     /** Holds an operation whose key and value have the given size, or fails it at once if too many are held. */
-    void add(long dataBytes, Runnable start, Consumer<Exception> fail) {
+    void add(long dataBytes, boolean mayBeHolder, Runnable start, Consumer<Exception> fail) {
         if (bytes > maxBytes) {
             fail.accept(new RejectedExecutionException("Cannot use the map: this member is catching up after a pause,"
                     + " and the operations that wait for that already take " + bytes
                     + " bytes. The operation had no effect. Start fewer operations at a time"));
             return;
         }
-        Held held = new Held(VersionedMapEntry.OVERHEAD_BYTES + dataBytes, runningMillis.getAsLong(), start, fail);
+        Held held = new Held(
+                VersionedMapEntry.OVERHEAD_BYTES + dataBytes, runningMillis.getAsLong(), mayBeHolder, start, fail);
         queue.add(held);
         bytes += held.bytes();
+        ofHolders += mayBeHolder ? 1 : 0;
     }
 
     void startOldest() {
@@ -61,7 +67,7 @@ final class HeldOperations {
     }
 
     void failOverdue(long operationTimeoutMillis) {
-        long timeoutMillis = Math.max(TIMEOUT_MILLIS, operationTimeoutMillis);
+        long timeoutMillis = Math.max(TIMEOUT_MILLIS, ofHolders > 0 ? 0 : operationTimeoutMillis);
         while (!queue.isEmpty() && runningMillis.getAsLong() - queue.element().sinceMillis() >= timeoutMillis) {
             remove().fail()
                     .accept(new NotStartedException(
@@ -75,6 +81,7 @@ final class HeldOperations {
     private Held remove() {
         Held held = queue.remove();
         bytes -= held.bytes();
+        ofHolders -= held.mayBeHolder() ? 1 : 0;
         return held;
     }
 }

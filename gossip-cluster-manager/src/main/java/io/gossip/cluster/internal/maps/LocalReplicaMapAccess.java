@@ -11,6 +11,7 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.StateVersionAckTracker;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
+import io.gossip.common.internal.lifecycle.LockUse;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
@@ -299,7 +300,7 @@ public final class LocalReplicaMapAccess {
                 if (held.isEmpty() && maps.isUpToDate()) {
                     start(task, result);
                 } else {
-                    held.add(bytes, () -> start(task, result), failure -> {
+                    held.add(bytes, mayBeHolder(), () -> start(task, result), failure -> {
                         onDropped.run();
                         complete(result, null, failure);
                     });
@@ -315,6 +316,13 @@ public final class LocalReplicaMapAccess {
                                     + " Complete all map operations before you close Vert.x",
                             closed));
         }
+    }
+
+    private boolean mayBeHolder() {
+        return NodeInternals.of(node)
+                .extension(LockUse.class)
+                .filter(LockUse::mayBeHolder)
+                .isPresent();
     }
 
     /** Starts the held operations if this member has caught up, and fails the overdue ones. Called on the node. */

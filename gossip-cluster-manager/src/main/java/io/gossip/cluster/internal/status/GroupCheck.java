@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Reports that consistent operations fail, unless it is only for an election. Confined to the context of the node. */
 public final class GroupCheck {
     private static final long POLL_MILLIS = 1_000;
+    /** A longer election is reported as a problem, which fails no operation. */
     private static final long ELECTION_MILLIS = 3_000;
 
     private final Supplier<Optional<GroupPart>> group;

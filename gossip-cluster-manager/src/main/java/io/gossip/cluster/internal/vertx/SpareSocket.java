@@ -19,7 +19,9 @@ import java.util.function.LongSupplier;
  * <p><b>Threads:</b> confined to the context.
  */
 final class SpareSocket {
+    /** Between these bounds, the grace follows the measured response time. Held messages are sent whichever socket wins. */
     private static final long MIN_GRACE_MILLIS = 100;
+
     private static final long MAX_GRACE_MILLIS = 5_000;
     private static final int GRACE_FACTOR = 4;
 

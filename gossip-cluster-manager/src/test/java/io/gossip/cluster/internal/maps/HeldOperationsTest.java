@@ -18,7 +18,7 @@ class HeldOperationsTest {
     private final List<Exception> failures = new ArrayList<>();
 
     private void add(String name) {
-        held.add(1_000, () -> started.add(name), failures::add);
+        held.add(1_000, false, () -> started.add(name), failures::add);
     }
 
     @Test

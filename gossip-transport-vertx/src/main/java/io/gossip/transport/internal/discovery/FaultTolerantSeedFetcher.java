@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls a {@link SeedSource}, and shields the node from its failures. Confined to the node's context. */
 public final class FaultTolerantSeedFetcher {
+    /** A documented limit of one call. The member keeps its previous seeds, and asks again. */
     static final long TIMEOUT_MILLIS = 10_000;
+
     static final int MAX_SEEDS = 1_000;
 
     private final Supplier<Future<List<String>>> source;

@@ -37,7 +37,9 @@ final class CrashVerifier {
     /** The maximum number of concurrent checks, because a faulty member can report many suspects. */
     private static final int MAX_CHECKS = 1_000;
 
+    /** A slower attempt ends the check without a verdict. */
     private static final long CONNECT_MILLIS = 1_000;
+    /** The shortest wait after a refusal, which slowness cannot cause. It grows with the measured round trip. */
     private static final long RESPONSE_MILLIS = 50;
 
     /** The additional wait if the UDP port is not known to be closed. The result still comes within a second. */

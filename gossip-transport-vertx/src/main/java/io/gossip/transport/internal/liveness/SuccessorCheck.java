@@ -18,7 +18,7 @@ import io.vertx.core.Promise;
  * <p>Only a response counts, because the port may be blocked or the member paused. Confined to the node's context.
  */
 public final class SuccessorCheck implements PeerPortConnectionHandle.Listener {
-    /** The longest delay that a silent peer port causes. */
+    /** The longest delay that a silent peer port causes. The caller then connects without the check. */
     private static final long TIMEOUT_MILLIS = 250;
 
     private final NodeIdentity member;

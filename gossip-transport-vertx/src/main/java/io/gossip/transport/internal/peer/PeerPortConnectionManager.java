@@ -39,9 +39,13 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
      */
     private static final int MAX_ACCEPTED = 256;
 
-    /** Shorter than the connect timeout of any operating system. */
+    /**
+     * Shorter than the connect timeout of any operating system. The kernel accepts for a slow or paused process, and callers try
+     * again. It limits the supported round trip.
+     */
     private static final int CONNECT_MILLIS = 1_000;
 
+    /** It frees the connection of a client that does not identify itself. A member that was paused connects again. */
     private static final long GREETING_SECONDS = 10;
 
     /**

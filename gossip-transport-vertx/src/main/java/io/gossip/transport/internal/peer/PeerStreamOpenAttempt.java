@@ -9,7 +9,7 @@ import io.netty.channel.Channel;
 /** One attempt to open a {@link PeerPortMessageStream}, which reports its result exactly once. Confined to the context of the node. */
 @SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
 final class PeerStreamOpenAttempt implements PeerPortConnectionHandle.Listener, NettyPeerPortConnection.Upgrade {
-    /** A proxy may accept the connection and then forward nothing. */
+    /** A proxy may accept the connection and then forward nothing. The owner of the stream tries again. */
     private static final long GREETING_TIMEOUT_MILLIS = 10_000;
 
     private final VertxContextAdapter context;

@@ -30,6 +30,7 @@ final class TlsAuthorizationGate extends ChannelInboundHandlerAdapter {
     /** The first byte of TLS. Plaintext connections start with an ASCII letter, or with the high byte of a length. */
     private static final byte HANDSHAKE_RECORD = 0x16;
 
+    /** It frees the connection of a client that sends nothing. A member that was paused connects again. */
     private static final long FIRST_BYTE_SECONDS = 10;
 
     private enum State {

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class DedicatedEventLoop {
     private static final AtomicInteger NEXT_THREAD = new AtomicInteger();
     private static final int IO_RATIO = 100;
+    /** It begins after the node has closed, and only bounds tasks that keep scheduling others. */
     private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;
 
     private final VertxInternal vertx;

@@ -14,7 +14,9 @@ import java.util.random.RandomGenerator;
  * joining peer, whose link may be full, never holds back one that is needed from a ready peer.
  */
 final class AntiEntropyScheduler {
+    /** A pull without progress for this time goes on, but no longer holds back the pulls from other peers. */
     private static final long STALL_MILLIS = 2_000;
+
     private static final long BACKGROUND_INTERVAL_MILLIS = 30_000;
 
     private final RandomGenerator random;

@@ -16,7 +16,10 @@ import java.util.function.Predicate;
  * <p><b>Threads:</b> confined to the thread of the replica.
  */
 public final class PeerSyncStatusView {
-    /** The time without a connection after which a live peer counts as unreachable. */
+    /**
+     * The time without a connection after which a live peer counts as unreachable. Attempts go on, and the fallback replicates
+     * meanwhile.
+     */
     public static final long UNREACHABLE_MILLIS = 5_000;
 
     /** The time after which a peer that does not send what it offered counts as lagging. */

@@ -28,7 +28,10 @@ final class WriteCompletionTracker {
     /** The wait for the first remote copy when all ready peers have stalled, unless {@code operation-timeout} is longer. */
     static final long FIRST_COPY_MILLIS = 5_000;
 
-    /** The time for which a write waits for a peer that is slow but makes progress. */
+    /**
+     * The time for which a write waits for a peer that is slow but makes progress. That peer then counts as lagging, which fails no
+     * write.
+     */
     static final long MAX_WAIT_MILLIS = 10_000;
 
     private record Write(
