@@ -61,6 +61,11 @@ final class InitialVotersPaxos {
         return Math.max(promised.round(), ownBallot.round()) < 2;
     }
 
+    /** {@return the latest round that this member has started, or 0} */
+    long ownRound() {
+        return ownBallot.round();
+    }
+
     /** Starts a new round if a majority is live. {@code group} is a unique name for the group. */
     void startRound(Set<String> members, String group) {
         if (members.size() < majority) {

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class InitialVotersPaxosDriver {
-    private static final int TICKS_BETWEEN_ATTEMPTS = 4;
-
     /** Members other than the first propose in one of this many attempts, in case the first cannot reach a majority. */
     private static final int BACKUP_PROPOSER_ODDS = 16;
 
@@ -32,8 +30,8 @@ final class InitialVotersPaxosDriver {
     private final BootstrapGate gate;
     private final Supplier<@Nullable String> diskFault;
     private final LongSupplier runningMillis;
+    private final RoundTimer rounds = new RoundTimer();
     private boolean hasWarned;
-    private int ticks;
     private int liveMembers = 1;
 
     InitialVotersPaxosDriver(
@@ -74,12 +72,13 @@ final class InitialVotersPaxosDriver {
         if (gate.step(facts, now) instanceof Answer.Fail || environment.isLite()) {
             return;
         }
-        boolean isAttemptDue = ticks++ % TICKS_BETWEEN_ATTEMPTS == 0 || paxos.isInFirstRounds();
+        boolean isAttemptDue = rounds.tick() || paxos.isInFirstRounds();
         boolean isProposer = settings.expectedMembers() == 1
                 || members.first().equals(self)
                 || environment.random().nextInt(BACKUP_PROPOSER_ODDS) == 0;
         if (isAttemptDue && isProposer && gate.mayPropose(facts, now)) {
             paxos.startRound(members, RaftGroupNameFormat.create(0, environment.random()));
+            rounds.started(paxos.ownRound());
         }
     }
 
@@ -102,6 +101,7 @@ final class InitialVotersPaxosDriver {
         if (message instanceof ConsistentDataMessage.Prepare prepare) {
             paxos.onPrepare(from, prepare);
         } else if (message instanceof ConsistentDataMessage.Promise promise) {
+            rounds.promised(promise.ballot().round());
             paxos.onPromise(from, promise);
         } else if (message instanceof ConsistentDataMessage.Accept accept) {
             paxos.onAccept(from, accept);
