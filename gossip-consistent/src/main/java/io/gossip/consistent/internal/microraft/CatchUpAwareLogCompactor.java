@@ -53,6 +53,7 @@ final class CatchUpAwareLogCompactor {
     private static final long SILENCE_MILLIS = 1_500L * AcceleratedRaftClock.SPEED_FACTOR;
 
     private final RaftState raft;
+    private final FollowerLinks links;
     private final AcceleratedRaftClock clock;
     private final PatchedMicroRaftNode.Host host;
     private final ReplicaStore store;
@@ -67,11 +68,13 @@ final class CatchUpAwareLogCompactor {
 
     CatchUpAwareLogCompactor(
             RaftState raft,
+            FollowerLinks links,
             AcceleratedRaftClock clock,
             PatchedMicroRaftNode.Host host,
             ReplicaStore store,
             int snapshotEntries) {
         this.raft = raft;
+        this.links = links;
         this.clock = clock;
         this.host = host;
         this.store = store;
@@ -146,11 +149,15 @@ final class CatchUpAwareLogCompactor {
             FollowerState follower = member.getValue();
             if (isHelped(member.getKey())
                     && clock.millis() - follower.responseTimestamp() < SILENCE_MILLIS
-                    && follower.matchIndex() < lowestCaughtUpIndex()) {
+                    && (follower.matchIndex() < lowestCaughtUpIndex() || isLaggingLearner(member.getKey()))) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean isLaggingLearner(RaftEndpoint member) {
+        return !raft.isVotingMember(member) && !links.lagsByAtMost(1, member);
     }
 
     /** {@return the index that a learner needs, so that it can continue from the log behind a snapshot taken now} */

@@ -16,37 +16,7 @@ import java.util.function.ToLongFunction;
 /** Workarounds for the way in which MicroRaft sends its log to a follower that is behind. */
 final class LogReplicationWorkarounds {
 
-    /** While a much larger message is on its way, the heartbeats behind it arrive too late. */
-    private static final long MAX_BATCH_BYTES = 1_000_000;
-
     private LogReplicationWorkarounds() {}
-
-    /**
-     * Truncates a batch to a size in bytes. The follower acknowledges what it received, and is then sent the rest.
-     *
-     * <p><b>Upstream behaviour:</b> batches are limited by the number of entries only.
-     */
-    static AppendEntriesRequest shortened(AppendEntriesRequest request, ToLongFunction<Object> sizes) {
-        List<LogEntry> entries = request.getLogEntries();
-        int count = 0;
-        for (long bytes = 0; count < entries.size() && bytes < MAX_BATCH_BYTES; count++) {
-            bytes += sizes.applyAsLong(entries.get(count).getOperation());
-        }
-        if (count == entries.size()) {
-            return request;
-        }
-        return FACTORY.createAppendEntriesRequestBuilder()
-                .setGroupId(request.getGroupId())
-                .setSender(request.getSender())
-                .setTerm(request.getTerm())
-                .setPreviousLogTerm(request.getPreviousLogTerm())
-                .setPreviousLogIndex(request.getPreviousLogIndex())
-                .setCommitIndex(request.getCommitIndex())
-                .setLogEntries(entries.subList(0, count))
-                .setQuerySequenceNumber(request.getQuerySequenceNumber())
-                .setFlowControlSequenceNumber(request.getFlowControlSequenceNumber())
-                .build();
-    }
 
     /**
      * Makes the leader try the start of its log next, after a follower has rejected a first probe. A follower that has more

@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class LogReplicationWorkaroundsTest {
+class BatchPacerTest {
     private static long size(Object operation) {
         return ((RaftLogRequest) operation).request().command().length();
     }
 
     private static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
+
+    private long nowNanos;
+    private final BatchPacer pacer = new BatchPacer(BatchPacerTest::size, () -> nowNanos);
 
     private static AppendEntriesRequest request(int entries, int characters) {
         String value = "x".repeat(characters);
@@ -45,25 +48,65 @@ class LogReplicationWorkaroundsTest {
                 .build();
     }
 
+    /** {@return the number of entries in a batch, after many have crossed a link} */
+    private int settledCount(int characters, long bytesPerMilli, long roundTripMillis) {
+        int count = 0;
+        for (int i = 0; i < 20; i++) {
+            count = pacer.paced(request(200, characters)).getLogEntries().size();
+            nowNanos += 1_000_000 * (roundTripMillis + (long) count * characters / bytesPerMilli);
+            assertThat(pacer.settles(6, 100L + count)).isTrue();
+        }
+        return count;
+    }
+
     @Test
     void sendsLongEntriesInSeveralMessages() {
+        settledCount(400_000, 100_000, 1);
         AppendEntriesRequest request = request(200, 400_000);
 
-        AppendEntriesRequest sent = LogReplicationWorkarounds.shortened(request, LogReplicationWorkaroundsTest::size);
+        AppendEntriesRequest sent = pacer.paced(request);
 
         assertThat(sent.getLogEntries()).isEqualTo(request.getLogEntries().subList(0, 3));
         assertThat(sent.getPreviousLogIndex()).isEqualTo(100);
         assertThat(sent.getFlowControlSequenceNumber()).isEqualTo(6);
-        assertThat(LogReplicationWorkarounds.shortened(request(1, 2_000_000), LogReplicationWorkaroundsTest::size)
-                        .getLogEntries())
-                .hasSize(1);
+    }
+
+    @Test
+    void sendsAnEntryThatExceedsTheLimit() {
+        assertThat(pacer.paced(request(1, 2_000_000)).getLogEntries()).hasSize(1);
     }
 
     @Test
     void doesNotTruncateASmallBatch() {
         AppendEntriesRequest request = request(200, 100);
 
-        assertThat(LogReplicationWorkarounds.shortened(request, LogReplicationWorkaroundsTest::size))
-                .isSameAs(request);
+        assertThat(pacer.paced(request)).isSameAs(request);
+    }
+
+    @Test
+    void batchesFollowTheBandwidth() {
+        assertThat(settledCount(10_000, 100_000, 1)).isEqualTo(100);
+        assertThat(settledCount(10_000, 250, 1)).isBetween(5, 8);
+        assertThat(settledCount(10_000, 100_000, 1)).isEqualTo(100);
+    }
+
+    @Test
+    void latencyDoesNotShrinkBatches() {
+        assertThat(settledCount(10_000, 100_000, 600)).isEqualTo(100);
+    }
+
+    @Test
+    void repeatsALargeBatchOnlyAfterARejection() {
+        AppendEntriesRequest request = request(3, 10_000);
+        pacer.paced(request);
+        assertThat(pacer.settles(5, 100)).as("an earlier response").isFalse();
+
+        AppendEntriesRequest probe = pacer.paced(request);
+
+        assertThat(probe.getLogEntries()).isEmpty();
+        assertThat(probe.getPreviousLogIndex()).isEqualTo(103);
+        assertThat(probe.getPreviousLogTerm()).isEqualTo(2);
+        assertThat(pacer.settles(7, 0)).isTrue();
+        assertThat(pacer.paced(request)).isSameAs(request);
     }
 }
