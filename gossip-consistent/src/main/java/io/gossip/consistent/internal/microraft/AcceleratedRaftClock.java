@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that runs faster than real time. With a slow disk it slows down, which extends the silence that leaders and
+ * A monotonic clock that runs faster than real time. With a slow disk or slow members it slows down, which extends the silence that leaders and
  * followers tolerate.
  *
  * <p><b>Upstream behaviour:</b> heartbeat periods and timeouts are whole seconds, which is too coarse for a quick failover.
@@ -24,20 +24,20 @@ final class AcceleratedRaftClock extends Clock {
     private static final long TIMEOUT_MILLIS = 1_000;
 
     private final LongSupplier nanoTime;
-    private final LongSupplier diskDelayMillis;
+    private final LongSupplier toleratedMillis;
     private long lastNanos;
     private long elapsedNanos;
 
-    AcceleratedRaftClock(LongSupplier nanoTime, LongSupplier diskDelayMillis) {
+    AcceleratedRaftClock(LongSupplier nanoTime, LongSupplier toleratedMillis) {
         this.nanoTime = nanoTime;
-        this.diskDelayMillis = diskDelayMillis;
+        this.toleratedMillis = toleratedMillis;
         this.lastNanos = nanoTime.getAsLong();
     }
 
     @Override
     public long millis() {
         long now = nanoTime.getAsLong();
-        double slowdown = Math.max(1, (double) diskDelayMillis.getAsLong() / TIMEOUT_MILLIS);
+        double slowdown = Math.max(1, (double) toleratedMillis.getAsLong() / TIMEOUT_MILLIS);
         elapsedNanos += (long) ((now - lastNanos) / slowdown);
         lastNanos = now;
         return BEGIN_MILLIS + SPEED_FACTOR * elapsedNanos / 1_000_000;

@@ -14,23 +14,27 @@ import java.util.Random;
 final class ElectionWorkarounds {
     private static final int MAX_EXTRA_TIMEOUTS = 5;
 
+    /** Adaptive elections back off to 4 s, so that slow members elect even a first leader. In MicroRaft's time. */
+    private static final long ADAPTIVE_SPREAD_MILLIS = 4_000L * AcceleratedRaftClock.SPEED_FACTOR;
+
     private ElectionWorkarounds() {}
 
     /**
      * {@return the delay of a scheduled task} A candidate's timeout gets longer and more random with each term that had no leader.
-     * It also allows for the flushes of the votes.
+     * It also allows for the flushes of the votes, and for slow members.
      *
      * <p><b>Upstream behaviour:</b> the timeout varies by a tenth. On a slow network, candidates split the vote again and again.
      *
      * <p><b>Report:</b> docs/internals/microraft.md#candidates-split-the-vote-many-times-on-a-slow-network
      */
-    static long delayMillis(Runnable task, long requestedMillis, long diskDelayMillis, RaftState state, Random random) {
+    static long delayMillis(Runnable task, long requestedMillis, long toleratedMillis, boolean isAdaptive, RaftState state, Random random) {
         if (!(task instanceof LeaderElectionTimeoutTask)) {
             return requestedMillis;
         }
-        long millis = requestedMillis + AcceleratedRaftClock.SPEED_FACTOR * diskDelayMillis;
+        long millis = requestedMillis + AcceleratedRaftClock.SPEED_FACTOR * toleratedMillis;
         int failedTerms = state.term() - state.log().lastLogOrSnapshotTerm() - 1;
-        return millis + (long) (random.nextDouble() * millis * Math.min(failedTerms, MAX_EXTRA_TIMEOUTS));
+        long maxSpreadMillis = isAdaptive ? Math.max(millis, ADAPTIVE_SPREAD_MILLIS) : millis * MAX_EXTRA_TIMEOUTS;
+        return millis + (long) (random.nextDouble() * Math.min(millis * failedTerms, maxSpreadMillis));
     }
 
     /**

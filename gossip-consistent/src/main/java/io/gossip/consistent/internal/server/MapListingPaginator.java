@@ -30,6 +30,7 @@ final class MapListingPaginator {
     /** Each listing keeps overwritten values on the heap. */
     private static final int MAX_OPEN = 8;
 
+    /** With {@code operation-timeout}, a slow reader keeps its listing for that time, unless others need the room. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final class Listing {
@@ -100,6 +101,8 @@ final class MapListingPaginator {
     }
 
     void dropIdle() {
-        open.values().removeIf(listing -> environment.nanoTime() - listing.usedNanos > IDLE_NANOS);
+        long patienceMillis = open.size() < MAX_OPEN ? environment.operationTimeoutMillis() : 0;
+        long limitNanos = Math.max(IDLE_NANOS, TimeUnit.MILLISECONDS.toNanos(patienceMillis));
+        open.values().removeIf(listing -> environment.nanoTime() - listing.usedNanos > limitNanos);
     }
 }

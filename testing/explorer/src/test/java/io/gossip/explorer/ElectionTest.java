@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.cluster.KeyedBus;
+import io.gossip.common.internal.status.ConsistentBytes;
+import io.gossip.consistent.ConsistentData;
+import io.gossip.consistent.GossipLock;
+import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Connection;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** With {@code defaults=0.7}, elections adapt to slow members, and are otherwise as quick as without. */
+@Tag("slow")
+class ElectionTest {
+    private static final int RUNS = Integer.getInteger("gossip.runs", 1);
+
+    @ParameterizedTest
+    @CsvSource({"1500, false", "3000, false", "3000, true"})
+    void starvedMembersServeEveryOperationOnce(int longestPauseMillis, boolean isStarvedAtStart) {
+        for (int seed = 1; seed <= RUNS; seed++) {
+            DurableCluster.run(seed, cluster -> {
+                cluster.options.setDefaults("0.7");
+                List<Member> members = IntStream.range(0, 3).mapToObj(host -> cluster.launch(host, host)).toList();
+                cluster.sleep(isStarvedAtStart ? 0 : 10);
+                for (Member member : members) {
+                    starve(cluster.simulation, member, cluster.simulation.random("cpu of " + member), longestPauseMillis);
+                }
+                members.forEach(member -> cluster.simulation.await(member.ready()));
+
+                assertCountsForTwoMinutes(cluster);
+            });
+        }
+    }
+
+    @Test
+    void aGroupServesAtARoundTripAboveTheUsualElectionTimeout() {
+        DurableCluster.run(cluster -> {
+            cluster.options.setDefaults("0.7");
+            cluster.form(3);
+
+            IntStream.range(0, 3).forEach(host -> cluster.simulation.network().delay(cluster.host(host), ofMillis(350)));
+            cluster.member(cluster.leader(0)).pause().endAfter(ofSeconds(2));
+
+            assertCountsForTwoMinutes(cluster);
+        });
+    }
+
+    private static void starve(Simulation simulation, Member member, SplittableRandom random, int longestMillis) {
+        simulation.after(ofMillis(random.nextInt(20, 100)), () -> {
+            if (!member.hasEnded()) {
+                Fault pause = member.pause();
+                simulation.after(ofMillis(random.nextInt(100, longestMillis)), () -> {
+                    pause.end();
+                    starve(simulation, member, random, longestMillis);
+                });
+            }
+        });
+    }
+
+    private static void assertCountsForTwoMinutes(DurableCluster cluster) {
+        List<Future<Long>> counts = new ArrayList<>();
+        for (int second = 0; second < 120; second++) {
+            counts.add(cluster.submit(second % 3, data -> data.counter("served").incrementAndGet()));
+            cluster.sleep(1);
+        }
+        assertThat(counts.stream().map(cluster.simulation::await).sorted().toList())
+                .isEqualTo(LongStream.rangeClosed(1, counts.size()).boxed().toList());
+    }
+
+    /** Each step restarts the leader, which is the worst order. The holder is a lite member, so that it never leads. */
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aLeadersCrashJustAfterARolloutCostsNoOtherMemberItsLock(boolean isDurable, boolean isGraceful) {
+        DurableCluster.run(cluster -> {
+            String directory = isDurable ? DurableCluster.DIRECTORY : null;
+            cluster.options.setDefaults("0.7").setConsistentDataDir(directory);
+            cluster.form(3);
+            cluster.options.setLiteMember(true).setConsistentDataDir(null);
+            cluster.start(3);
+            cluster.options.setLiteMember(false).setConsistentDataDir(directory);
+            int restarted = 0;
+            for (int step = 0; step < 6; step++) {
+                restarted = cluster.leader(restarted);
+                if (isGraceful) {
+                    cluster.stop(restarted);
+                } else {
+                    cluster.member(restarted).kill();
+                }
+                cluster.start(restarted);
+                cluster.awaitVoters(restarted, 3);
+            }
+            GossipLock lock = cluster.call(3, data -> data.lock("job", ofSeconds(10)));
+
+            cluster.powerOff(cluster.leader(restarted));
+
+            Future<Long> write = cluster.submit(3, data -> data.counter("counter").incrementAndGet());
+            assertThat(cluster.simulation.runUntil(write::succeeded, ofSeconds(2))).as("a failover at the usual timeout").isTrue();
+            cluster.sleep(10);
+            assertThat(lock.lost().isComplete()).isFalse();
+        });
+    }
+
+    @Test
+    void keysSingletonsAndTheLeadershipLeaveALostMachineAsQuickly() {
+        Map<String, Long> before = meanFailoverMillis("0.6");
+        Map<String, Long> after = meanFailoverMillis("0.7");
+        System.out.println("Failover in ms with defaults=0.6: " + before + ", and with 0.7: " + after);
+
+        assertThat(after).hasSize(3);
+        before.forEach((what, millis) -> assertThat(after.get(what)).as(what).isLessThanOrEqualTo(millis * 11 / 10));
+    }
+
+    private static Map<String, Long> meanFailoverMillis(String defaults) {
+        int runs = 8 * RUNS;
+        Map<String, Long> sums = new TreeMap<>();
+        for (int seed = 1; seed <= runs; seed++) {
+            Simulation.call(seed, simulation -> failoverMillis(simulation, defaults))
+                    .forEach((what, millis) -> sums.merge(what, millis, Long::sum));
+        }
+        sums.replaceAll((what, sum) -> sum / runs);
+        return sums;
+    }
+
+    /** Powers off a machine that leads, runs a singleton and owns a key. */
+    private static Map<String, Long> failoverMillis(Simulation simulation, String defaults) {
+        SingletonCluster cluster = new SingletonCluster(simulation, 3, 1, new GossipNodeOptions().setDefaults(defaults));
+        Member lost = cluster.leader();
+        Member other = cluster.follower();
+        cluster.deploy(lost);
+        simulation.await(() -> !cluster.running().isEmpty());
+        cluster.deploy(other);
+        consumeKeys(simulation, lost);
+        KeyedBus bus = consumeKeys(simulation, other);
+        simulation.sleep(ofSeconds(10));
+        String key = IntStream.range(0, 100).mapToObj(i -> "k" + i)
+                .filter(candidate -> bus.owner(candidate).orElseThrow().equals(lost.manager().getNodeId()))
+                .findFirst().orElseThrow();
+        long startNanos = simulation.nowNanos();
+
+        lost.host().powerOff();
+
+        Future<Long> read = other.call(vertx -> ConsistentData.of(vertx).counter("c").get());
+        Map<String, BooleanSupplier> moves = Map.of(
+                "leadership", read::succeeded,
+                "singleton", () -> !cluster.running().isEmpty(),
+                "key", () -> bus.owner(key).orElseThrow().equals(other.manager().getNodeId()));
+        Map<String, Long> millis = new TreeMap<>();
+        simulation.await(() -> {
+            moves.forEach((what, hasMoved) -> {
+                if (hasMoved.getAsBoolean()) {
+                    millis.putIfAbsent(what, (simulation.nowNanos() - startNanos) / 1_000_000);
+                }
+            });
+            return millis.size() == moves.size();
+        });
+        return millis;
+    }
+
+    private static KeyedBus consumeKeys(Simulation simulation, Member member) {
+        return simulation.await(member.call(vertx -> {
+            KeyedBus bus = KeyedBus.create(vertx, "keys");
+            return bus.consumer(message -> {}).completion().map(bus);
+        }));
+    }
+}
