@@ -13,17 +13,20 @@ final class SlowSnapshotTransferWorkaround {
     private long lastChunk;
     private long previousChunk;
 
+    private int lastChunkIndex;
+
     void sent(InstallSnapshotRequest request) {
         latest = request.getFlowControlSequenceNumber();
         if (request.getSnapshotChunk() != null) {
             previousChunk = lastChunk;
             lastChunk = latest;
+            lastChunkIndex = request.getSnapshotChunk().getSnapshotChunkIndex();
         }
     }
 
     /**
      * {@return a late response, renumbered as if it belonged to the latest request} That causes another chunk to be sent, so it is
-     * left as it is while two are in flight. More would only delay the other messages on the link.
+     * left as it is while that chunk or two others are in flight. More would only delay the other messages on the link.
      *
      * <p><b>Upstream behaviour:</b> the leader repeats its request after at most two heartbeat periods, and ignores
      * responses to earlier ones. A follower whose round trip is longer than that never gets a chunk.
@@ -32,7 +35,8 @@ final class SlowSnapshotTransferWorkaround {
      */
     InstallSnapshotResponse renumbered(InstallSnapshotResponse response) {
         long number = response.getFlowControlSequenceNumber();
-        if (number >= latest || number < previousChunk) {
+        boolean isInFlight = number < lastChunk && response.getRequestedSnapshotChunkIndex() == lastChunkIndex;
+        if (number >= latest || number < previousChunk || isInFlight) {
             return response;
         }
         return FACTORY.createInstallSnapshotResponseBuilder()
