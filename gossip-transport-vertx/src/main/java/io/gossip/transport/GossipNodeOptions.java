@@ -1165,7 +1165,8 @@ public class GossipNodeOptions {
 
     /**
      * Sets how long after this member's start operations on consistent maps and counters wait for the first bootstrap of the
-     * Raft group, before their usual timeout begins. A lock request has only its caller's timeout. A change needs a restart.
+     * Raft group, before their usual timeout begins. With an {@linkplain #setOperationTimeout operation timeout}, they wait until
+     * this member has seen a leader, also after a restart from the disk. A lock request has only its caller's timeout. A change needs a restart.
      *
      * @param value 0 (the default) to 1 day; {@code bootstrapWaitMillis} in JSON. The {@linkplain #setDefaults defaults} 0.6
      *     select 2 minutes.

@@ -618,7 +618,7 @@ public final class NodeOptionTable {
             .defaultText("0; from defaults=0.6 on, 2m")
             .description(
                     "The time after a member's start for which operations on consistent maps and counters wait for the "
-                            + "first Raft bootstrap.")
+                            + "first Raft bootstrap, or with operation-timeout for the first leader.")
             .guidance(
                     "Their usual timeout of 5 s begins afterwards. Keep it above `bootstrap-timeout`. A lock request has "
                             + "only its caller's timeout.")

@@ -68,6 +68,41 @@ class BootstrapWaitTest {
         });
     }
 
+    private static Future<Long> restartFirst(DurableCluster cluster, String defaults) {
+        cluster.options.setDefaults(defaults);
+        cluster.form(3);
+        cluster.powerOff(0, 1, 2);
+        cluster.start(0);
+        return cluster.submit(0, data -> data.counter("counter").get());
+    }
+
+    @Test
+    void aRestartedDurableMemberWaitsForItsFirstLeaderOnly() {
+        DurableCluster.run(cluster -> {
+            cluster.options.setOperationTimeout(ofSeconds(10));
+            Future<Long> read = restartFirst(cluster, "0.7");
+            cluster.sleep(70);
+
+            cluster.start(1);
+
+            assertThat(cluster.simulation.await(read)).isEqualTo(5);
+            cluster.sleep(1);
+            cluster.powerOff(1);
+            cluster.sleep(3);
+            Future<Long> later = cluster.submit(0, data -> data.counter("counter").get());
+            assertThat(cluster.simulation.runUntil(later::failed, ofSeconds(11))).isTrue();
+        });
+    }
+
+    @Test
+    void withoutAnOperationTimeoutAStoredGroupEndsTheWait() {
+        DurableCluster.run(cluster -> {
+            Future<Long> read = restartFirst(cluster, "0.6");
+
+            assertThat(cluster.simulation.runUntil(read::failed, ofSeconds(6))).isTrue();
+        });
+    }
+
     @Test
     void aStopEndsTheWait() {
         Fleet.run(1, fleet -> {

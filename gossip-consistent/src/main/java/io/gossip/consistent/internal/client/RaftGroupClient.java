@@ -718,6 +718,11 @@ public final class RaftGroupClient {
         }
     }
 
+    /** {@return whether {@code operation-timeout} is set, and applies now} */
+    public boolean isPatient() {
+        return operationNanos > 0 && !mustNotWait.getAsBoolean();
+    }
+
     /** Starts the timeouts of the queued calls again; {@return whether there are any that can time out} */
     public boolean restartTimeouts() {
         long nowNanos = environment.nanoTime();
