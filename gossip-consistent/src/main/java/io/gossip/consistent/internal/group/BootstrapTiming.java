@@ -8,7 +8,10 @@ package io.gossip.consistent.internal.group;
  * bootstrap a second group, which grants the locks of the first again. {@code BootstrapGateTest} checks the inequalities.
  */
 public final class BootstrapTiming {
-    /** The wait after a seed node has started. It is longer than a gossip round at the default interval. */
+    /**
+     * The wait after a seed node has started. It is longer than a gossip round at the default interval. Members that are slower
+     * count as partitioned, and the start does not fail.
+     */
     public static final long FOUND_MILLIS = 1_200;
 
     /** The wait of a member that bootstraps alone, with {@code expected-members=1}. */
@@ -23,7 +26,10 @@ public final class BootstrapTiming {
     /** The interval at which a lite member resolves its seed names while its leader is silent. */
     public static final int STEPS_BETWEEN_LOOKUPS = 2;
 
-    /** The silence of the leader after which a lite member contacts its seed nodes. A leader that works responds sooner. */
+    /**
+     * The silence of the leader after which a lite member contacts its seed nodes. A leader that works responds sooner. A slow one
+     * only causes needless contacts.
+     */
     public static final long LATE_MILLIS = 250;
 
     private BootstrapTiming() {}

@@ -29,6 +29,7 @@ public final class GroupSuccession {
     /**
      * Longer than an election, and than the time for which a leader that was suspended still believes in its quorum. A
      * group starts or stops to count as working after this many ticks.
+     * A slower election is treated like an outage, which ends with it.
      */
     public static final int SETTLE_TICKS = 20;
 

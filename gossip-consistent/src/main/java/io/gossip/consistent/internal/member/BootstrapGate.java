@@ -35,10 +35,16 @@ import org.jspecify.annotations.Nullable;
  * <p>With {@code expectedMembers=1}, the member that bootstraps has no seed nodes to ask. It waits to be contacted instead.
  */
 final class BootstrapGate {
-    /** The wait of a member that bootstraps alone if gossip mentions a group, so that its members can be seen to be live. */
+    /**
+     * The wait of a member that bootstraps alone if gossip mentions a group, so that its members can be seen to be live. Members
+     * that are slower count as partitioned, against which only a higher {@code expected-members} protects.
+     */
     private static final long EXTENDED_DISCOVERY_MILLIS = 4_000;
 
-    /** A member waits this long for all expected members, because a group with fewer voters loses its quorum more easily. */
+    /**
+     * A member waits this long for all expected members, because a group with fewer voters loses its quorum more easily. Slower
+     * ones become voters afterwards.
+     */
     private static final long EARLY_MILLIS = 2_000;
 
     /**

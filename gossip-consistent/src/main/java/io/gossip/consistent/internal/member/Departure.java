@@ -18,10 +18,16 @@ import org.jspecify.annotations.Nullable;
  * write, and until all that stay have flushed the earlier ones.
  */
 final class Departure {
-    /** Longer than an election. A group that does not respond for this long has no quorum that this member can reach. */
+    /**
+     * Longer than an election. A group that does not respond for this long has no quorum that this member can reach. If it was only
+     * slow, the leases free the locks. A voter that can be relieved keeps waiting.
+     */
     static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** The handlers of {@code lost()} run on other threads, and get this long before the next holder is granted the lock. */
+    /**
+     * The handlers of {@code lost()} run on other threads, and get this long before the next holder is granted the lock. A slower
+     * handler must not prolong the stop, and is covered by the fencing token.
+     */
     private static final long LOST_HANDLER_MILLIS = 400;
 
     enum State {

@@ -42,7 +42,10 @@ import org.jspecify.annotations.Nullable;
  * {@code quorum-recovery=available} allows it.
  */
 final class GroupSwitcher {
-    /** Longer than an election, and shorter than the outage after which an operator may restart the group. */
+    /**
+     * Longer than an election, and shorter than the outage after which an operator may restart the group. A slower election only
+     * causes a needless look at the disk.
+     */
     private static final long FIND_RETIRED_MILLIS = 3_000;
 
     /**

@@ -28,9 +28,13 @@ import java.util.function.BiConsumer;
  * <p>The caller limits the number of unfinished requests. Not thread-safe.
  */
 final class ListingClient {
-    /** A listing diagnoses the group, so it reports silent voters promptly instead of waiting. No operation depends on it. */
+    /**
+     * A listing diagnoses the group, so it reports silent voters promptly instead of waiting. No operation depends on it. The wait
+     * before the next voter is asked too. A slower response still counts.
+     */
     private static final long ATTEMPT_MILLIS = 1_000;
 
+    /** Not extended for slow voters: a listing diagnoses the group, so it reports their silence promptly. */
     private static final long LAST_ATTEMPT_MILLIS = 4_000;
 
     /** A request that stays open for late responses while further voters are asked. */

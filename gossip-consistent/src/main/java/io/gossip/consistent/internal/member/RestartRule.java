@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * proceeds at another member before their leases have ended.
  */
 final class RestartRule {
-    /** The shortest outage that allows a restart. An election ends sooner, and a starting member discovers its group sooner. */
+    /**
+     * The shortest outage that allows a restart. An election ends sooner, and a starting member discovers its group sooner. It only
+     * guards an operator's command, and starts nothing.
+     */
     static final long MIN_OUTAGE_MILLIS = 5_000;
 
     enum Request {

@@ -10,10 +10,16 @@ package io.gossip.consistent.internal.member;
  * parked when the rival disappears, because a rolling update stops the rival's members one by one.
  */
 final class ResumeGate {
-    /** Running members find a member without other seed nodes within a gossip round. */
+    /**
+     * Running members find a member without other seed nodes within a gossip round. A rival that is found later is handled like one
+     * behind a partition.
+     */
     private static final long ALONE_MILLIS = 1_200;
 
-    /** A rival has this long to elect a leader, and a member with later commits to become live. One stale voter must not keep a whole group down. */
+    /**
+     * A rival has this long to elect a leader, and a member with later commits to become live. One stale voter must not keep a
+     * whole group down. The replica then resumes, and is still parked if the rival works first.
+     */
     private static final long DOUBT_MILLIS = 3_000;
 
     enum State {

@@ -49,7 +49,10 @@ final class CatchUpAwareLogCompactor {
     private static final int BYTES_SENT_PER_BYTE_ACCEPTED = 4;
     private static final long CAUGHT_UP_ENTRIES = 100;
 
-    /** A learner that is silent for longer must not slow the group down. In MicroRaft's time. */
+    /**
+     * A learner that is silent for longer must not slow the group down. In MicroRaft's time. Its transfer goes on, and begins again
+     * only if a snapshot is due meanwhile.
+     */
     private static final long SILENCE_MILLIS = 1_500L * AcceleratedRaftClock.SPEED_FACTOR;
 
     private final RaftState raft;

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a change that fails is decided again by the caller
 public final class MembershipChangeStarter {
+    /** The shortest pause of membership changes. A slower transfer extends it, and one that fails leaves this leader in place. */
     private static final long TRANSFER_MILLIS = 1_500;
 
     /** No write is served during a transfer, so one that fails is repeated only after a pause. */

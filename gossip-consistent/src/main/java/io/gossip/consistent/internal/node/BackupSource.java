@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * write would then stop the voters. A leader of 0.5.0 does not tell its position, so the voter takes a lock, whose token is one.
  */
 final class BackupSource {
+    /** The wait for a lock, or for this voter to apply another entry. The latter is counted in polls, so a pause does not use it up. */
     private static final long TIMEOUT_MILLIS = 10_000;
     private static final long POLL_MILLIS = 20;
 
@@ -70,7 +71,11 @@ final class BackupSource {
         } else if (replica != member.replica() || remainingMillis <= 0) {
             result.fail("this member lags behind the leader, or has been replaced as a voter. Try again at the leader");
         } else if (replica.highestToken() < token) {
-            environment.setTimer(POLL_MILLIS, () -> exportAt(token, replica, remainingMillis - POLL_MILLIS, result));
+            long applied = replica.highestToken();
+            environment.setTimer(POLL_MILLIS, () -> {
+                long leftMillis = replica.highestToken() > applied ? TIMEOUT_MILLIS : remainingMillis - POLL_MILLIS;
+                exportAt(token, replica, leftMillis, result);
+            });
         } else {
             StoredGroup group =
                     new StoredGroup(Objects.requireNonNull(member.view().group()), List.of(), List.of());

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Opens a node's journal with its threads, and closes it before the node unlocks the directory. Confined to the node's context. */
 final class JournalFiles {
+    /** Reports a disk that hangs. The log is compacted, so at the default state limit, a few MB a second suffice. */
     private static final long OPEN_SECONDS = 120;
 
     /** All that was acknowledged is durable already, so a disk that hangs need not delay the stop for longer. */

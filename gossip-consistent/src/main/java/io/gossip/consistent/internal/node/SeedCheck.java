@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeedCheck {
     private static final int STEPS_BETWEEN_PROBES = 5;
+    /** A slower refusal leaves the seed node in doubt, which delays the bootstrap until a later probe or {@code bootstrap-timeout}. */
     private static final int PROBE_TIMEOUT_MILLIS = 50;
 
     private final GossipNode node;

@@ -11,6 +11,7 @@ import java.util.function.LongUnaryOperator;
 
 /** The leader's record of when it last heard from each session. Not thread-safe. */
 final class SessionExpiryTracker {
+    /** A longer gap between two checks restarts all leases, so a slow leader does not blame its clients. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A session that is silent for longer has missed a keep-alive. The shortest lease is three times as long. */

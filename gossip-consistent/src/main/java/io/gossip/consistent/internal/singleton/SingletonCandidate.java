@@ -35,6 +35,7 @@ final class SingletonCandidate {
      */
     private static final long PREFERRED_DELAY_MILLIS = 500;
 
+    /** If the preferred member is slower, the singleton only starts elsewhere. */
     private static final long OTHERS_DELAY_MILLIS = 1_500;
 
     /** Lets a handover finish, and the successor's own request arrive. */

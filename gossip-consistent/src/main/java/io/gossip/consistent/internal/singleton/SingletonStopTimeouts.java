@@ -12,6 +12,7 @@ public record SingletonStopTimeouts(long timeoutMillis, long marginMillis, long 
     /**
      * The silence that a holder must tolerate: a keep-alive interval, a Raft election, and finding the new leader. It only bounds the
      * margin. After a slower election, the singleton starts again, and a longer {@code lock-lease} avoids that.
+     * Leases do not grow with slowness, so after a longer one, the singleton stops and starts again.
      */
     public static final long ELECTION_MILLIS = 2_500;
 

@@ -36,6 +36,7 @@ final class FlushQueue {
     /** The amount of waiting output at which a disk that hangs counts as failed. */
     static final int MAX_WAITING = 100_000;
 
+    /** A running flush is included in the reported flush time from this age on. It is never aborted. */
     private static final long HANGING_MILLIS = 2_000;
 
     private interface Work {

@@ -30,7 +30,10 @@ import java.util.function.Consumer;
  * first, and this class takes over only where it has not called {@code stop()} soon after the children have ended.
  */
 public final class VerticleTreeUndeployer {
-    /** Short, because each ancestor of a verticle that fails to stop waits this long while the lease may be running out. */
+    /**
+     * Short, because each ancestor of a verticle that fails to stop waits this long while the lease may be running out. If Vert.x
+     * is slower, this class stops the verticle in its place.
+     */
     private static final long CLOSING_GRACE_MILLIS = 100;
 
     private final String name;
