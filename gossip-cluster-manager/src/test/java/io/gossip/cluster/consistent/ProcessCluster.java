@@ -43,7 +43,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
     private final IntFunction<List<String>> jvmOptionsByHost;
     private final Network network = Network.routed();
     private final long startNanos = System.nanoTime();
-    private List<String> wrapper = List.of();
+    private IntFunction<List<String>> wrapperByHost = host -> List.of();
 
     ProcessCluster(String name, int expectedMembers, String... jvmOptions) {
         this(name, expectedMembers, host -> List.of(jvmOptions));
@@ -86,7 +86,11 @@ final class ProcessCluster extends Cluster<MemberHandle> {
 
     /** Sets a command through which later members are started. It must keep its process id. */
     void setWrapper(List<String> command) {
-        wrapper = command;
+        setWrappers(host -> command);
+    }
+
+    void setWrappers(IntFunction<List<String>> commandByHost) {
+        wrapperByHost = commandByHost;
     }
 
     Network network() {
@@ -181,7 +185,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 "-Dgossip.seed=" + seeds,
                 "-Dgossip.expected-members=" + expectedMembers));
         options.addAll(jvmOptionsByHost.apply(host));
-        List<String> command = new ArrayList<>(wrapper);
+        List<String> command = new ArrayList<>(wrapperByHost.apply(host));
         command.addAll(
                 MemberJvm.command(options, System.getProperty("java.class.path"), MemberProcess.class, List.of()));
         return add(member, log -> new MemberHandle(member, host, network.at(host, command), log));
