@@ -24,12 +24,17 @@ final class CpuLimits implements AutoCloseable {
     List<String> wrapper(int percent) throws IOException {
         Path root = isV1 ? V1 : V2;
         assumeTrue(Files.isWritable(root), "needs to create control groups in " + root);
-        Path group = Files.createDirectory(root.resolve("gossip-test-" + ProcessHandle.current().pid() + "-" + groups.size()));
+        Path group = Files.createDirectory(
+                root.resolve("gossip-test-" + ProcessHandle.current().pid() + "-" + groups.size()));
         groups.add(group);
         Path quota = group.resolve(isV1 ? "cpu.cfs_quota_us" : "cpu.max");
         assumeTrue(Files.exists(quota), "needs the cpu controller in " + root);
         Files.writeString(quota, Integer.toString(PERIOD_MICROS * percent / 100));
-        return List.of("sh", "-c", "echo $$ >\"$0\" && exec \"$@\"", group.resolve("cgroup.procs").toString());
+        return List.of(
+                "sh",
+                "-c",
+                "echo $$ >\"$0\" && exec \"$@\"",
+                group.resolve("cgroup.procs").toString());
     }
 
     @Override

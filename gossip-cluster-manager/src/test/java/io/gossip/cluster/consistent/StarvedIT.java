@@ -27,13 +27,17 @@ class StarvedIT {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void startsAndServesACounterWithoutAFailure() throws IOException {
         try (CpuLimits limits = new CpuLimits();
-                ProcessCluster cluster = new ProcessCluster("starved", 3, "-Dgossip.defaults=0.7", ProcessCluster.OPTIMIZING_COMPILER)) {
-            List<List<String>> wrappers = List.of(limits.wrapper(PERCENT), limits.wrapper(PERCENT), limits.wrapper(PERCENT));
+                ProcessCluster cluster =
+                        new ProcessCluster("starved", 3, "-Dgossip.defaults=0.7", ProcessCluster.OPTIMIZING_COMPILER)) {
+            List<List<String>> wrappers =
+                    List.of(limits.wrapper(PERCENT), limits.wrapper(PERCENT), limits.wrapper(PERCENT));
             cluster.setWrappers(host -> wrappers.get(host - 1));
             long startNanos = System.nanoTime();
             List<MemberHandle> members = cluster.start(List.of(1, 2, 3));
             while (!members.stream().allMatch(MemberHandle::isReady)) {
-                assertThat(Timing.secondsSince(startNanos)).as("seconds until all have started").isLessThan(360);
+                assertThat(Timing.secondsSince(startNanos))
+                        .as("seconds until all have started")
+                        .isLessThan(360);
                 countForASecond(members);
             }
             cluster.reportTime("all have started", startNanos);
@@ -42,12 +46,23 @@ class StarvedIT {
                 countForASecond(members);
             }
 
-            List<MemberHandle.Response> responses = increments.stream().map(sent -> Await.result("an increment", sent)).toList();
-            cluster.report(responses.size() + " increments, of which the slowest took " + slowestNanos.get() / 1_000_000 + " ms; elections: "
-                    + members.stream().mapToInt(member -> member.elections().size()).sum());
-            assertThat(responses).filteredOn(response -> response.failure() != null).isEmpty();
-            assertThat(responses.stream().map(response -> response.result().getLong("value")).sorted().toList())
-                    .isEqualTo(LongStream.rangeClosed(1, responses.size()).boxed().toList());
+            List<MemberHandle.Response> responses = increments.stream()
+                    .map(sent -> Await.result("an increment", sent))
+                    .toList();
+            cluster.report(responses.size() + " increments, of which the slowest took " + slowestNanos.get() / 1_000_000
+                    + " ms; elections: "
+                    + members.stream()
+                            .mapToInt(member -> member.elections().size())
+                            .sum());
+            assertThat(responses)
+                    .filteredOn(response -> response.failure() != null)
+                    .isEmpty();
+            assertThat(responses.stream()
+                            .map(response -> response.result().getLong("value"))
+                            .sorted()
+                            .toList())
+                    .isEqualTo(
+                            LongStream.rangeClosed(1, responses.size()).boxed().toList());
         }
     }
 

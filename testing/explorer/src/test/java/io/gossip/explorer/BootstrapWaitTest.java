@@ -89,8 +89,10 @@ class BootstrapWaitTest {
             cluster.sleep(1);
             cluster.powerOff(1);
             cluster.sleep(3);
-            Future<Long> later = cluster.submit(0, data -> data.counter("counter").get());
-            assertThat(cluster.simulation.runUntil(later::failed, ofSeconds(11))).isTrue();
+            Future<Long> later =
+                    cluster.submit(0, data -> data.counter("counter").get());
+            assertThat(cluster.simulation.runUntil(later::failed, ofSeconds(11)))
+                    .isTrue();
         });
     }
 

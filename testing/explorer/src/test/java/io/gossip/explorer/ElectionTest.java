@@ -6,21 +6,16 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.KeyedBus;
-import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
 import io.gossip.junit.Fault;
-import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -30,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code defaults=0.7}, elections adapt to slow members, and are otherwise as quick as without. */
 @Tag("slow")
@@ -43,10 +37,16 @@ class ElectionTest {
         for (int seed = 1; seed <= RUNS; seed++) {
             DurableCluster.run(seed, cluster -> {
                 cluster.options.setDefaults("0.7");
-                List<Member> members = IntStream.range(0, 3).mapToObj(host -> cluster.launch(host, host)).toList();
+                List<Member> members = IntStream.range(0, 3)
+                        .mapToObj(host -> cluster.launch(host, host))
+                        .toList();
                 cluster.sleep(isStarvedAtStart ? 0 : 10);
                 for (Member member : members) {
-                    starve(cluster.simulation, member, cluster.simulation.random("cpu of " + member), longestPauseMillis);
+                    starve(
+                            cluster.simulation,
+                            member,
+                            cluster.simulation.random("cpu of " + member),
+                            longestPauseMillis);
                 }
                 members.forEach(member -> cluster.simulation.await(member.ready()));
 
@@ -61,7 +61,8 @@ class ElectionTest {
             cluster.options.setDefaults("0.7");
             cluster.form(3);
 
-            IntStream.range(0, 3).forEach(host -> cluster.simulation.network().delay(cluster.host(host), ofMillis(350)));
+            IntStream.range(0, 3)
+                    .forEach(host -> cluster.simulation.network().delay(cluster.host(host), ofMillis(350)));
             cluster.member(cluster.leader(0)).pause().endAfter(ofSeconds(2));
 
             assertCountsForTwoMinutes(cluster);
@@ -116,8 +117,11 @@ class ElectionTest {
 
             cluster.powerOff(cluster.leader(restarted));
 
-            Future<Long> write = cluster.submit(3, data -> data.counter("counter").incrementAndGet());
-            assertThat(cluster.simulation.runUntil(write::succeeded, ofSeconds(2))).as("a failover at the usual timeout").isTrue();
+            Future<Long> write =
+                    cluster.submit(3, data -> data.counter("counter").incrementAndGet());
+            assertThat(cluster.simulation.runUntil(write::succeeded, ofSeconds(2)))
+                    .as("a failover at the usual timeout")
+                    .isTrue();
             cluster.sleep(10);
             assertThat(lock.lost().isComplete()).isFalse();
         });
@@ -146,7 +150,8 @@ class ElectionTest {
 
     /** Powers off a machine that leads, runs a singleton and owns a key. */
     private static Map<String, Long> failoverMillis(Simulation simulation, String defaults) {
-        SingletonCluster cluster = new SingletonCluster(simulation, 3, 1, new GossipNodeOptions().setDefaults(defaults));
+        SingletonCluster cluster =
+                new SingletonCluster(simulation, 3, 1, new GossipNodeOptions().setDefaults(defaults));
         Member lost = cluster.leader();
         Member other = cluster.follower();
         cluster.deploy(lost);
@@ -155,18 +160,22 @@ class ElectionTest {
         consumeKeys(simulation, lost);
         KeyedBus bus = consumeKeys(simulation, other);
         simulation.sleep(ofSeconds(10));
-        String key = IntStream.range(0, 100).mapToObj(i -> "k" + i)
-                .filter(candidate -> bus.owner(candidate).orElseThrow().equals(lost.manager().getNodeId()))
-                .findFirst().orElseThrow();
+        String key = IntStream.range(0, 100)
+                .mapToObj(i -> "k" + i)
+                .filter(candidate ->
+                        bus.owner(candidate).orElseThrow().equals(lost.host().toString()))
+                .findFirst()
+                .orElseThrow();
         long startNanos = simulation.nowNanos();
 
         lost.host().powerOff();
 
-        Future<Long> read = other.call(vertx -> ConsistentData.of(vertx).counter("c").get());
+        Future<Long> read =
+                other.call(vertx -> ConsistentData.of(vertx).counter("c").get());
         Map<String, BooleanSupplier> moves = Map.of(
                 "leadership", read::succeeded,
                 "singleton", () -> !cluster.running().isEmpty(),
-                "key", () -> bus.owner(key).orElseThrow().equals(other.manager().getNodeId()));
+                "key", () -> bus.owner(key).orElseThrow().equals(other.host().toString()));
         Map<String, Long> millis = new TreeMap<>();
         simulation.await(() -> {
             moves.forEach((what, hasMoved) -> {

@@ -5,27 +5,13 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.KeyedBus;
 import io.gossip.common.internal.status.ConsistentBytes;
-import io.gossip.consistent.ConsistentData;
-import io.gossip.consistent.GossipLock;
-import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
-import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +49,9 @@ class SlowLinkTest {
                 simulation.network().connections(added.host()).forEach(Connection::reset);
             }
             while (cluster.status(leader).voters().size() < 3) {
-                assertThat(simulation.nowNanos()).as("promoted within %s", limit).isLessThan(endNanos);
+                assertThat(simulation.nowNanos())
+                        .as("promoted within %s", limit)
+                        .isLessThan(endNanos);
                 simulation.sleep(ofMillis(100));
             }
 

@@ -740,7 +740,7 @@ public final class RaftGroupClient {
     }
 
     private long allowedNanos() {
-        return operationNanos == 0 || mustNotWait.getAsBoolean() ? 0 : operationNanos;
+        return isPatient() ? operationNanos : 0;
     }
 
     private void failOverdueCalls(long nowNanos) {

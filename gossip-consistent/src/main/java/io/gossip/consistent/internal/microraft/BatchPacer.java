@@ -63,7 +63,11 @@ final class BatchPacer {
         if (bytes >= LARGE_BYTES) {
             LogEntry last = entries.get(count - 1);
             unanswered = new Batch(
-                    last.getTerm(), last.getIndex(), request.getFlowControlSequenceNumber(), bytes, nanoTime.getAsLong());
+                    last.getTerm(),
+                    last.getIndex(),
+                    request.getFlowControlSequenceNumber(),
+                    bytes,
+                    nanoTime.getAsLong());
         }
         return count == entries.size()
                 ? request
@@ -87,7 +91,8 @@ final class BatchPacer {
         shortestNanos = Math.min(shortestNanos, roundTripNanos);
         long fittingBytes = (long) ((double) bytes * (shortestNanos + TRANSFER_NANOS) / roundTripNanos);
         // A batch that was in time lowers nothing. Growth is gradual, because a shaped link lets a first burst through.
-        long wanted = fittingBytes < bytes ? fittingBytes : Math.max(limitBytes, Math.min(fittingBytes, 2 * limitBytes));
+        long wanted =
+                fittingBytes < bytes ? fittingBytes : Math.max(limitBytes, Math.min(fittingBytes, 2 * limitBytes));
         limitBytes = Math.max(MIN_LIMIT_BYTES, Math.min(wanted, MAX_LIMIT_BYTES));
     }
 

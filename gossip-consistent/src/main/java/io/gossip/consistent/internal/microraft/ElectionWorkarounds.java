@@ -27,7 +27,13 @@ final class ElectionWorkarounds {
      *
      * <p><b>Report:</b> docs/internals/microraft.md#candidates-split-the-vote-many-times-on-a-slow-network
      */
-    static long delayMillis(Runnable task, long requestedMillis, long toleratedMillis, boolean isAdaptive, RaftState state, Random random) {
+    static long delayMillis(
+            Runnable task,
+            long requestedMillis,
+            long toleratedMillis,
+            boolean isAdaptive,
+            RaftState state,
+            Random random) {
         if (!(task instanceof LeaderElectionTimeoutTask)) {
             return requestedMillis;
         }

@@ -64,7 +64,8 @@ final class FollowerLinks {
     boolean lagsByAtMost(int batches, RaftEndpoint member) {
         Link link = linkTo(member);
         return link != null
-                && link.batches.fitsIn(batches, link.follower.matchIndex(), state.commitIndex(), state.log()::getLogEntry);
+                && link.batches.fitsIn(
+                        batches, link.follower.matchIndex(), state.commitIndex(), state.log()::getLogEntry);
     }
 
     @SuppressWarnings("ReferenceEquality") // each term has its own instance

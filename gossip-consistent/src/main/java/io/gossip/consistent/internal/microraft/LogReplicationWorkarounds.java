@@ -7,11 +7,7 @@ import io.microraft.impl.log.RaftLog;
 import io.microraft.impl.state.FollowerState;
 import io.microraft.impl.state.LeaderState;
 import io.microraft.impl.state.RaftState;
-import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesFailureResponse;
-import io.microraft.model.message.AppendEntriesRequest;
-import java.util.List;
-import java.util.function.ToLongFunction;
 
 /** Workarounds for the way in which MicroRaft sends its log to a follower that is behind. */
 final class LogReplicationWorkarounds {

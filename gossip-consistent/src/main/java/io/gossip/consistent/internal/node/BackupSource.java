@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 final class BackupSource {
     /** The wait for a lock, or for this voter to apply another entry. The latter is counted in polls, so a pause does not use it up. */
     private static final long TIMEOUT_MILLIS = 10_000;
+
     private static final long POLL_MILLIS = 20;
 
     private final GossipNode node;

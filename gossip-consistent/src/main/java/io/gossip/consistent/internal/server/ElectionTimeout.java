@@ -71,6 +71,8 @@ final class ElectionTimeout {
     }
 
     private int recentAlarms() {
-        return falseAlarms == 0 ? 0 : (int) Math.max(0, falseAlarms - (nanoTime.getAsLong() - alarmNanos) / QUIET_NANOS);
+        return falseAlarms == 0
+                ? 0
+                : (int) Math.max(0, falseAlarms - (nanoTime.getAsLong() - alarmNanos) / QUIET_NANOS);
     }
 }

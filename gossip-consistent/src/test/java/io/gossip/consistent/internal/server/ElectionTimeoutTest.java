@@ -22,7 +22,8 @@ class ElectionTimeoutTest {
 
     @Test
     void doublesAfterTheFirstFalseAlarmAndHalvesEachQuietMinute() {
-        assertThat(LongStream.range(0, 4).map(i -> loseLeader(1, "leader"))).containsExactly(0L, 2_000L, 4_000L, 4_000L);
+        assertThat(LongStream.range(0, 4).map(i -> loseLeader(1, "leader")))
+                .containsExactly(0L, 2_000L, 4_000L, 4_000L);
 
         seconds += 60;
         assertThat(timeout.extendedMillis()).isEqualTo(2_000);
