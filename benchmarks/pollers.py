@@ -153,8 +153,7 @@ class Cluster:
             await_body(member, side.members_path, self.has_members(MEMBERS))
         self.writer, self.reader = side.writer_and_reader()
         self.writes, self.reads = Client(self.writer), Client(self.reader)
-        self.send_write("first")
-        self.writes.receive()
+        self.put("first")
         await_body(self.reader, side.keys_path, self.has_value("first"))
 
     def start_member(self):
@@ -178,6 +177,10 @@ class Cluster:
 
     def send_write(self, value):
         self.writes.send(self.side.write_path, f"Content-Type: text/plain\r\nContent-Length: {len(value)}\r\n", "PUT", value)
+
+    def put(self, value):
+        self.send_write(value)
+        self.writes.receive()
 
     def millis_until_known(self, pollers, path, cause, is_known, settles=True):
         """Holds a long poll for each poller, and times a cause. A poller that is woken by something else polls again."""
@@ -248,19 +251,22 @@ def measure(cluster):
     yield "a write reaches 1,000 pollers, cold", "ms", median_write(many, 5)
 
     cluster.polls(cluster.side.warm_up_seconds)
-    warm = time.monotonic() + cluster.side.warm_up_seconds
-    while time.monotonic() < warm:
-        cluster.write(many[:50], settles=False)
-    yield "a write reaches 1 poller, warm", "ms", median_write(one, 41)
-    yield "a write reaches 1,000 pollers, warm", "ms", median_write(many, 11)
     rate, micros = cluster.polls(3)
     yield "polls of the member list", "requests/s", rate
     yield "CPU time per poll", "µs", micros
+
+    warm = time.monotonic() + cluster.side.warm_up_seconds
+    while time.monotonic() < warm:
+        for value in range(10):  # more than the pollers can follow
+            cluster.put(str(value))
+        cluster.write(many[:50], settles=False)
+    yield "a write reaches 1 poller, warm", "ms", median_write(one, 21)
+    yield "a write reaches 1,000 pollers, warm", "ms", median_write(many, 9)
     yield "resident memory after the load", "MiB", cluster.resident_mib()
 
     for name, pollers in ("1 poller", one), ("1,000 pollers", many):
         yield f"a join reaches {name}, process start included", "ms", cluster.join(pollers)
-        time.sleep(2)  # the failure detectors get to know the new member
+        time.sleep(1)  # the failure detectors get to know the new member
         yield f"a kill reaches {name}", "ms", cluster.kill(pollers)
     if cluster.side.writer_and_reader() != (cluster.writer, cluster.reader):
         raise RuntimeError("the leader changed during the run; repeat it on an idle machine")
