@@ -78,7 +78,12 @@ public final class ImmutableSortedMemberTable extends AbstractList<MemberPicture
      */
     public Optional<MemberPicture> findByNodeId(String nodeId) {
         int from = firstIndex(0, size, i -> Utf8.compare(get(i).identity().nodeId(), nodeId) >= 0);
-        int to = firstIndex(0, size, i -> Utf8.compare(get(i).identity().nodeId(), nodeId) > 0);
-        return subList(from, to).stream().reduce((low, high) -> low.isLive() && !high.isLive() ? low : high);
+        MemberPicture best = null;
+        for (int i = from; i < size && get(i).identity().nodeId().equals(nodeId); i++) {
+            if (best == null || !best.isLive() || get(i).isLive()) {
+                best = get(i);
+            }
+        }
+        return Optional.ofNullable(best);
     }
 }

@@ -25,6 +25,8 @@ record KeyQuery(String prefix, boolean reserved, Optional<String> after, int lim
     /** The limit that selects all entries. */
     static final int ALL = Integer.MAX_VALUE;
 
+    private static final int SMALL_ENTRIES = 16;
+    private static final int SMALL_CHARS = 4_096;
     private static final Function<List<KeyMutation>, Counts> COUNTS = Counts::of;
 
     /**
@@ -52,6 +54,30 @@ record KeyQuery(String prefix, boolean reserved, Optional<String> after, int lim
         return new Result(found, false);
     }
 
+    /** Returns whether the range of this query, hidden entries included, is small enough to encode on an event loop. */
+    boolean isSmallIn(MemberPicture member) {
+        int count = 0;
+        long chars = 0;
+        for (EntryChunk chunk : candidates(member)) {
+            for (KeyMutation entry : inRange(chunk)) {
+                chars += entry.key().length() + entry.value().length();
+                if (++count > SMALL_ENTRIES || chars > SMALL_CHARS) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private List<KeyMutation> inRange(EntryChunk chunk) {
+        List<KeyMutation> entries = chunk.entries();
+        int from = PredicateBinarySearch.firstIndex(
+                0, entries.size(), at -> !isBelow(entries.get(at).key()));
+        int to = PredicateBinarySearch.firstIndex(
+                from, entries.size(), at -> isAbove(entries.get(at).key()));
+        return entries.subList(from, to);
+    }
+
     private List<EntryChunk> candidates(MemberPicture member) {
         List<EntryChunk> chunks = ImmutableMemberEntryTable.chunksOf(member.entries());
         int from = PredicateBinarySearch.firstIndex(0, chunks.size(), at -> !isBelow(lastKey(chunks.get(at))));
@@ -66,11 +92,18 @@ record KeyQuery(String prefix, boolean reserved, Optional<String> after, int lim
     }
 
     private EntryChunk matching(EntryChunk chunk, int max) {
-        return new EntryChunk(chunk.entries().stream()
-                .filter(entry -> entry.key().startsWith(prefix) && !isBelow(entry.key()))
-                .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, reserved))
-                .limit(max)
-                .toList());
+        return new EntryChunk(visible(inRange(chunk), reserved, max));
+    }
+
+    // Most clusters write rarely, so this code is often interpreted, where a stream costs much more than a loop.
+    private static List<KeyMutation> visible(List<KeyMutation> entries, boolean reserved, int max) {
+        List<KeyMutation> found = new ArrayList<>();
+        for (KeyMutation entry : entries) {
+            if (found.size() < max && ImmutableMemberEntryTable.isVisible(entry, reserved)) {
+                found.add(entry);
+            }
+        }
+        return found;
     }
 
     private boolean isBelow(String key) {
@@ -90,19 +123,17 @@ record KeyQuery(String prefix, boolean reserved, Optional<String> after, int lim
     }
 
     static List<KeyMutation> withoutTombstones(List<KeyMutation> entries) {
-        return entries.stream()
-                .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, true))
-                .toList();
+        return visible(entries, true, ALL);
     }
 
     private record Counts(int present, long reserved) {
         static Counts of(List<KeyMutation> entries) {
             List<KeyMutation> present = withoutTombstones(entries);
-            return new Counts(
-                    present.size(),
-                    present.stream()
-                            .filter(entry -> ReservedKeys.isReserved(entry.key()))
-                            .count());
+            long reserved = 0;
+            for (KeyMutation entry : present) {
+                reserved += ReservedKeys.isReserved(entry.key()) ? 1 : 0;
+            }
+            return new Counts(present.size(), reserved);
         }
     }
 }

@@ -50,7 +50,8 @@ public final class KeyResources {
         lists = new QueryDocumentCache<>(
                 vertx,
                 MemberKeyValuesRenderer.Source::tag,
-                memberQuery -> new MemberKeyValuesRenderer(memberQuery.query(), memberQuery.onData()));
+                memberQuery -> new MemberKeyValuesRenderer(memberQuery.query(), memberQuery.onData()),
+                (memberQuery, source) -> memberQuery.query().isSmallIn(source.member()));
     }
 
     /** A query over the keys of one member. */
@@ -104,7 +105,8 @@ public final class KeyResources {
                 return new DataSelection(
                         List.of(query, member),
                         () -> MemberKeyValuesRenderer.dataTag(query, member),
-                        () -> render(picture, member, query, true));
+                        () -> render(picture, member, query, true),
+                        () -> query.isSmallIn(member));
             });
         } else {
             reads.respond(context, wait, picture -> {

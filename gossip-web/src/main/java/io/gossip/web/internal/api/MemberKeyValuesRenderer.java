@@ -1,16 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.StatusName;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.snapshot.EntryChunk;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.DataDigest;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.rendering.Utf8JsonWriter;
+import io.gossip.web.internal.routing.LastResult;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +29,7 @@ final class MemberKeyValuesRenderer implements Function<MemberKeyValuesRenderer.
     static final String REPRESENTATION = "keys";
     private static final Function<List<KeyMutation>, SharedResponseChunks> JSON = MemberKeyValuesRenderer::json;
     private static final Function<List<KeyMutation>, DataDigest> DIGEST = MemberKeyValuesRenderer::digest;
+    private static final LastResult<NodeIdentity, Frame> FRAMES = new LastResult<>(Frame::new);
 
     private final KeyQuery query;
     private final boolean onData;
@@ -59,7 +64,7 @@ final class MemberKeyValuesRenderer implements Function<MemberKeyValuesRenderer.
         KeyQuery.Result found = query.in(member);
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"node\":");
-        target.append(Utf8JsonWriter.bytes(JsonFieldCodec.identity(member.identity())));
+        target.append(FRAMES.of(member.identity()).node);
         target.append(",\"keys\":[");
         target.appendElements(
                 found.chunks().stream().map(chunk -> chunk.derive(JSON)).toList());
@@ -70,12 +75,11 @@ final class MemberKeyValuesRenderer implements Function<MemberKeyValuesRenderer.
     /** Returns a tag that covers the whole body, without rendering it. */
     static EntityTag dataTag(KeyQuery query, MemberPicture member) {
         KeyQuery.Result found = query.in(member);
-        DataDigest frame =
-                DataDigest.of(JsonFieldCodec.identity(member.identity()).encode(), Boolean.toString(found.more()));
-        return found.chunks().stream()
-                .map(chunk -> chunk.derive(DIGEST))
-                .reduce(frame, DataDigest::plus)
-                .tag();
+        DataDigest sum = FRAMES.of(member.identity()).digest(found.more());
+        for (EntryChunk chunk : found.chunks()) {
+            sum = sum.plus(chunk.derive(DIGEST));
+        }
+        return sum.tag();
     }
 
     private static SharedResponseChunks json(List<KeyMutation> entries) {
@@ -86,12 +90,29 @@ final class MemberKeyValuesRenderer implements Function<MemberKeyValuesRenderer.
     }
 
     private static DataDigest digest(List<KeyMutation> entries) {
-        return KeyQuery.withoutTombstones(entries).stream()
-                .map(entry -> DataDigest.of(
-                        entry.key(),
-                        entry.value(),
-                        Long.toUnsignedString(entry.version()),
-                        StatusName.of(entry.status())))
-                .reduce(DataDigest.EMPTY, DataDigest::plus);
+        DataDigest sum = DataDigest.EMPTY;
+        for (KeyMutation entry : KeyQuery.withoutTombstones(entries)) {
+            sum = sum.plus(DataDigest.of(
+                    entry.key(), entry.value(), Long.toUnsignedString(entry.version()), StatusName.of(entry.status())));
+        }
+        return sum;
+    }
+
+    /** The part of a body around the keys, which no write changes. */
+    private static final class Frame {
+        private final byte[] node;
+        private final DataDigest withMore;
+        private final DataDigest withoutMore;
+
+        Frame(NodeIdentity identity) {
+            String json = JsonFieldCodec.identity(identity).encode();
+            node = Utf8JsonWriter.wellFormed(json).getBytes(StandardCharsets.UTF_8);
+            withMore = DataDigest.of(json, "true");
+            withoutMore = DataDigest.of(json, "false");
+        }
+
+        DataDigest digest(boolean more) {
+            return more ? withMore : withoutMore;
+        }
     }
 }

@@ -12,25 +12,37 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles conditional requests and long polls for data in the latest snapshot. The response is 304 if the client's
  * entity tag is current, and has only headers for HEAD. In both cases, the document is not rendered.
  *
  * <p>By default, a tag names a snapshot of this member, and is known at once. With {@code on=data}, it is a digest of
- * the selected data, which a worker computes. A request that has waited, for a change or for memory, starts again with
+ * the selected data, from {@link DataTags}. A request that has waited, for a change or for memory, starts again with
  * the latest snapshot.
  *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class ConditionalLongPollHandler {
+    // These are hashed and encoded once. The constants of Vert.x would change the names to lower case.
+    private static final CharSequence CONTENT_LENGTH = HttpHeaders.createOptimized("Content-Length");
+    private static final CharSequence CONTENT_TYPE = HttpHeaders.createOptimized("Content-Type");
+    private static final CharSequence JSON = HttpHeaders.createOptimized("application/json");
+    private static final CharSequence TYPE_OPTIONS = HttpHeaders.createOptimized("X-Content-Type-Options");
+    private static final CharSequence NO_SNIFF = HttpHeaders.createOptimized("nosniff");
+    private static final CharSequence VARY = HttpHeaders.createOptimized("Vary");
+    private static final CharSequence ACCEPT = HttpHeaders.createOptimized("Accept");
+    private static final CharSequence ETAG = HttpHeaders.createOptimized("ETag");
+    private static final CharSequence CACHE_CONTROL = HttpHeaders.createOptimized("Cache-Control");
+    private static final CharSequence NO_CACHE = HttpHeaders.createOptimized("no-cache");
+
     private final LocalNodeViewTracker cluster;
     private final LongPollRegistry longPolls;
     private final SlowClientEvictingBodySender writers;
@@ -76,17 +88,29 @@ public final class ConditionalLongPollHandler {
     public void respondOnData(
             RoutingContext context, long waitMillis, Function<ClusterPicture, DataSelection> selector) {
         Runnable again = () -> respondOnData(context, 0, selector);
-        Handler<EntityTag> proceed = tag -> reportingFailure(context, () -> {
-            if (mustHold(context, waitMillis, tag)) {
-                new DataPoll(tag, selector).hold(context, waitMillis, again);
-            } else if (!respondedWithoutBody(context, tag)) {
-                send(context, selector.apply(cluster.current()).document().get(), again);
-            }
-        });
         reportingFailure(context, () -> {
             ClusterPicture picture = cluster.current();
-            dataTags.of(picture, selector.apply(picture)).onComplete(proceed, FailureResponder.to(context));
+            DataSelection selection = selector.apply(picture);
+            whenDone(context, dataTags.of(picture, selection), tag -> {
+                if (mustHold(context, waitMillis, tag)) {
+                    new DataPoll(tag, selection, selector).hold(context, waitMillis, again);
+                } else if (!respondedWithoutBody(context, tag)) {
+                    ClusterPicture now = cluster.current();
+                    DataSelection latest = now.equals(picture) ? selection : selector.apply(now);
+                    send(context, latest.document().get(), again);
+                }
+            });
         });
+    }
+
+    /** Continues with a result. Most are cached, and then need no listener. */
+    private static <T> void whenDone(RoutingContext context, Future<T> future, Handler<T> next) {
+        if (future.succeeded()) {
+            next.handle(future.result());
+        } else {
+            future.onComplete(
+                    result -> reportingFailure(context, () -> next.handle(result)), FailureResponder.to(context));
+        }
     }
 
     private static boolean mustHold(RoutingContext context, long waitMillis, EntityTag tag) {
@@ -127,7 +151,7 @@ public final class ConditionalLongPollHandler {
     }
 
     private void send(RoutingContext context, Future<RenderedJsonDocument> rendering, Runnable again) {
-        rendering.onComplete(document -> send(context, document, again), FailureResponder.to(context));
+        whenDone(context, rendering, document -> send(context, document, again));
     }
 
     private void send(RoutingContext context, RenderedJsonDocument document, Runnable again) {
@@ -137,7 +161,7 @@ public final class ConditionalLongPollHandler {
             return;
         }
         HttpServerResponse response = contentHeaders(context.response(), document.tag())
-                .putHeader("Content-Length", Long.toString(document.body().length()));
+                .putHeader(CONTENT_LENGTH, Long.toString(document.body().length()));
         List<Buffer> chunks = document.body().buffers();
         if (chunks.size() == 1) {
             response.end(chunks.get(0));
@@ -147,15 +171,13 @@ public final class ConditionalLongPollHandler {
     }
 
     private static HttpServerResponse contentHeaders(HttpServerResponse response, EntityTag tag) {
-        return headers(response, tag)
-                .putHeader("Content-Type", "application/json")
-                .putHeader("X-Content-Type-Options", "nosniff");
+        return headers(response, tag).putHeader(CONTENT_TYPE, JSON).putHeader(TYPE_OPTIONS, NO_SNIFF);
     }
 
     private static HttpServerResponse headers(HttpServerResponse response, EntityTag tag) {
-        response.headers().add("Vary", "Accept"); // keeps the value of the application's CorsHandler
-        return response.putHeader("ETag", tag.text())
-                .putHeader("Cache-Control", "no-cache"); // cacheable, but must be revalidated
+        response.headers().add(VARY, ACCEPT); // keeps the value of the application's CorsHandler
+        return response.putHeader(ETAG, tag.text())
+                .putHeader(CACHE_CONTROL, NO_CACHE); // cacheable, but must be revalidated
     }
 
     /** A held poll with {@code on=data}. It awaits one tag at a time, and so skips snapshots in a burst of changes. */
@@ -163,12 +185,13 @@ public final class ConditionalLongPollHandler {
         private final EntityTag tag;
         private final Function<ClusterPicture, DataSelection> selector;
         private Runnable recheck = () -> {};
-        private @Nullable List<?> inputs;
+        private List<?> inputs;
         private Future<EntityTag> latest;
 
-        DataPoll(EntityTag tag, Function<ClusterPicture, DataSelection> selector) {
+        DataPoll(EntityTag tag, DataSelection tagged, Function<ClusterPicture, DataSelection> selector) {
             this.tag = tag;
             this.selector = selector;
+            inputs = tagged.inputs();
             latest = Future.succeededFuture(tag);
         }
 

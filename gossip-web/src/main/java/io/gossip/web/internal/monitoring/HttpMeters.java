@@ -48,11 +48,17 @@ public final class HttpMeters implements Shareable {
     private final LocalMap<Owner, HttpMeters> instances;
     private final Owner owner;
     private final List<IntSupplier> streams = new CopyOnWriteArrayList<>(); // one for each verticle
-    private final Map<Tags, LongAdder> requests = new HashMap<>();
+    private final Map<Kind, LongAdder> requests = new HashMap<>();
     private final List<Meter> meters = new ArrayList<>();
     private @Nullable String clusterId; // set while the meters are registered
 
     private record Owner(MeterRegistry registry, String addressPrefix) implements Shareable {}
+
+    private record Kind(String method, String route, int status) {
+        Tags tags() {
+            return Tags.of("method", method, "route", route, "status", Integer.toString(status));
+        }
+    }
 
     private HttpMeters(LocalMap<Owner, HttpMeters> instances, Owner owner) {
         this.instances = instances;
@@ -83,13 +89,7 @@ public final class HttpMeters implements Shareable {
 
     /** Counts a response. {@code route} is the path pattern, or empty if no resource matched. */
     public synchronized void countResponse(HttpMethod method, Optional<String> route, int status) {
-        Tags kind = Tags.of(
-                "method",
-                METHODS.contains(method) ? method.name() : "OTHER",
-                "route",
-                route.orElse("none"),
-                "status",
-                Integer.toString(status));
+        Kind kind = new Kind(METHODS.contains(method) ? method.name() : "OTHER", route.orElse("none"), status);
         LongAdder count = requests.get(kind);
         if (count == null) {
             count = new LongAdder();
@@ -130,11 +130,11 @@ public final class HttpMeters implements Shareable {
         meters.clear();
     }
 
-    private void add(Tags kind, LongAdder count) {
+    private void add(Kind kind, LongAdder count) {
         if (clusterId != null) {
             meters.add(FunctionCounter.builder("gossip.http.requests", count, LongAdder::sum)
                     .description("Completed HTTP requests")
-                    .tags(kind.and("cluster", clusterId))
+                    .tags(kind.tags().and("cluster", clusterId))
                     .register(registry));
         }
     }

@@ -6,13 +6,15 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Renders a document on a worker thread and coalesces concurrent requests. Callers that need the document in progress
- * share it. Callers that need a newer one share the next rendering, so at most one is ever queued.
+ * share it. Callers that need a newer one share the next rendering, so at most one is ever queued. A small
+ * document is rendered at once, because the two changes of thread would take longer.
  *
- * <p><b>Threads:</b> confined to one context; the render function runs on worker threads, one call at a time.
+ * <p><b>Threads:</b> confined to one context; the render function runs on any thread, one call at a time.
  *
  * @param <K> the input of a rendering, which should be cheap to compare
  * @param <T> the document
@@ -21,6 +23,7 @@ public final class CoalescingRenderer<K, T> {
     private final Vertx vertx;
     private final Function<K, ?> identity;
     private final Function<K, T> renderer;
+    private final Predicate<K> isSmall;
     private @Nullable Object renderedIdentity; // retained instead of the key, which may be large
     private @Nullable Future<T> document;
     private @Nullable K nextKey;
@@ -39,9 +42,14 @@ public final class CoalescingRenderer<K, T> {
      * @param renderer renders the document
      */
     public CoalescingRenderer(Vertx vertx, Function<K, ?> identity, Function<K, T> renderer) {
+        this(vertx, identity, renderer, key -> false);
+    }
+
+    CoalescingRenderer(Vertx vertx, Function<K, ?> identity, Function<K, T> renderer, Predicate<K> isSmall) {
         this.vertx = vertx;
         this.identity = identity;
         this.renderer = renderer;
+        this.isSmall = isSmall;
     }
 
     /**
@@ -73,7 +81,9 @@ public final class CoalescingRenderer<K, T> {
     private Future<T> render(K wanted) {
         running = true;
         renderedIdentity = identity.apply(wanted);
-        Future<T> rendering = Workers.RENDER.call(vertx, () -> renderer.apply(wanted));
+        Future<T> rendering = isSmall.test(wanted)
+                ? Future.succeededFuture(wanted).map(renderer)
+                : Workers.RENDER.call(vertx, () -> renderer.apply(wanted));
         document = rendering;
         rendering.onComplete(done -> renderNext());
         return rendering;

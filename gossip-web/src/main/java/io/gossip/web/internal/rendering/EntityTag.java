@@ -53,6 +53,17 @@ public record EntityTag(String text) {
 
     /** Returns the tag without its weakness prefix, for weak comparison. */
     String opaque() {
-        return isStrong() ? text : text.substring(WEAK.length());
+        return text.substring(opaqueStart());
+    }
+
+    /** Compares the {@link #opaque} parts without copying them. */
+    boolean equalsWeakly(EntityTag other) {
+        int length = text.length() - opaqueStart();
+        return length == other.text.length() - other.opaqueStart()
+                && text.regionMatches(opaqueStart(), other.text, other.opaqueStart(), length);
+    }
+
+    private int opaqueStart() {
+        return isStrong() ? 0 : WEAK.length();
     }
 }

@@ -2,6 +2,8 @@
 package io.gossip.web.internal.rendering;
 
 import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.routing.LastResult;
+import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +27,19 @@ public record EntityTagCondition(List<String> tags) {
             "; weak tags (W/\"...\") never match in If-Match, so use * or the strong tag of an entry";
     private static final String TAG = "(?:W/)?\"[^\"]*\"";
     private static final Pattern ELEMENT = Pattern.compile("\\s*(" + TAG + "|[^,]*)\\s*(?:,|$)");
+    private static final EntityTagCondition ABSENT = new EntityTagCondition(List.of());
+    private static final LastResult<List<String>, EntityTagCondition> PARSED =
+            new LastResult<>(EntityTagCondition::parse);
 
     /** Parses a header leniently. The result is empty if the header is absent. */
     static EntityTagCondition parse(RoutingContext context, String header) {
+        MultiMap headers = context.request().headers();
+        return headers.contains(header) ? PARSED.of(List.copyOf(headers.getAll(header))) : ABSENT;
+    }
+
+    private static EntityTagCondition parse(List<String> lines) {
         List<String> tags = new ArrayList<>();
-        for (String line : context.request().headers().getAll(header)) {
+        for (String line : lines) {
             Matcher element = ELEMENT.matcher(line);
             for (int from = 0; from < line.length(); from = element.end()) {
                 element.region(from, line.length()).lookingAt(); // always matches, up to the next comma
@@ -37,7 +47,7 @@ public record EntityTagCondition(List<String> tags) {
             }
         }
         tags.removeIf(String::isEmpty);
-        return new EntityTagCondition(tags);
+        return new EntityTagCondition(List.copyOf(tags));
     }
 
     /**
@@ -47,7 +57,8 @@ public record EntityTagCondition(List<String> tags) {
      */
     public static EntityTagCondition parseStrictly(RoutingContext context, String header) {
         EntityTagCondition condition = parse(context, header);
-        if (!condition.tags.equals(List.of(ANY))
+        if (!condition.tags.isEmpty()
+                && !condition.tags.equals(List.of(ANY))
                 && !condition.tags.stream().allMatch(element -> element.matches(TAG))) {
             throw new HttpProblemException(
                     400, header + " must be * or a list of entity tags in quotes, such as \"1-2\"");
@@ -131,7 +142,12 @@ public record EntityTagCondition(List<String> tags) {
 
     /** Returns whether the list contains the tag under weak comparison. */
     boolean matchesWeakly(EntityTag tag) {
-        return withoutWeakPrefixes().tags.contains(tag.opaque());
+        for (String element : tags) {
+            if (new EntityTag(element).equalsWeakly(tag)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether the list contains the tag under strong comparison. */

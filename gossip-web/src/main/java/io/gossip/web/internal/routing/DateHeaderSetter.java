@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
@@ -16,6 +17,9 @@ public final class DateHeaderSetter {
     private static final DateTimeFormatter FORM = DateTimeFormatter.ofPattern(
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
             .withZone(ZoneOffset.UTC);
+    private static final CharSequence DATE = HttpHeaders.createOptimized("Date");
+    private static final LastResult<Long, CharSequence> TEXTS =
+            new LastResult<>(second -> HttpHeaders.createOptimized(FORM.format(Instant.ofEpochSecond(second))));
 
     private DateHeaderSetter() {}
 
@@ -27,6 +31,6 @@ public final class DateHeaderSetter {
 
     /** Sets the header directly, for requests that do not reach the router. */
     static void put(HttpServerResponse response) {
-        response.putHeader("Date", FORM.format(Instant.now()));
+        response.putHeader(DATE, TEXTS.of(Instant.now().getEpochSecond()));
     }
 }

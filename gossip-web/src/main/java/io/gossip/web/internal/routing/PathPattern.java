@@ -23,7 +23,7 @@ public final class PathPattern {
     private final Pattern regex;
 
     PathPattern(String text) {
-        this.text = text;
+        this.text = text.replace("*}", "}");
         StringBuilder expression = new StringBuilder();
         for (String segment : text.substring(1).split("/", -1)) {
             Matcher variable = VARIABLE.matcher(segment);
@@ -44,7 +44,7 @@ public final class PathPattern {
 
     /** Returns the pattern as it appears in the OpenAPI document. */
     public String text() {
-        return text.replace("*}", "}");
+        return text;
     }
 
     /**

@@ -33,6 +33,9 @@ final class PercentDecoder {
     }
 
     private static String decode(String encoded, boolean plusIsSpace, String where) {
+        if (isPlain(encoded)) {
+            return encoded;
+        }
         byte[] bytes = new byte[encoded.length()];
         int length = 0;
         for (int i = 0; i < encoded.length(); i++) {
@@ -57,6 +60,16 @@ final class PercentDecoder {
             throw new HttpProblemException(
                     400, where + " is not valid UTF-8; encode the text as UTF-8 before you percent-encode it");
         }
+    }
+
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '%' || c == '+' || c > 0x7f) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static byte escaped(String encoded, int at, String where) {

@@ -5,12 +5,13 @@ import io.gossip.config.internal.text.DurationFormat;
 import io.gossip.core.identity.Utf8;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +23,16 @@ import org.jspecify.annotations.Nullable;
 public final class RequestParameters {
     public static final String WAIT = "wait";
     public static final String ON = "on";
+    private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,8}");
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
+    private static final LastResult<String, Duration> DURATIONS = new LastResult<>(DurationFormat::parse);
 
-    private final Set<String> names;
+    private final List<String> names;
     private final boolean ignoreUnknown;
     private final Map<String, String> values = new HashMap<>();
 
     private RequestParameters(boolean ignoreUnknown, String... names) {
-        this.names = Set.of(names);
+        this.names = Arrays.asList(names);
         this.ignoreUnknown = ignoreUnknown;
     }
 
@@ -96,7 +99,7 @@ public final class RequestParameters {
     public long waitMillis() {
         Duration wait;
         try {
-            wait = DurationFormat.parse(get(WAIT).orElse("0s"));
+            wait = get(WAIT).map(DURATIONS::of).orElse(Duration.ZERO);
         } catch (IllegalArgumentException malformed) {
             throw new HttpProblemException(400, "parameter '" + WAIT + "': " + malformed.getMessage());
         }
@@ -118,7 +121,7 @@ public final class RequestParameters {
      */
     public Optional<Integer> limit(int max) {
         return get("limit").map(text -> {
-            if (text.matches("[1-9][0-9]{0,8}") && Integer.parseInt(text) <= max) {
+            if (LIMIT.matcher(text).matches() && Integer.parseInt(text) <= max) {
                 return Integer.valueOf(text);
             }
             throw new HttpProblemException(

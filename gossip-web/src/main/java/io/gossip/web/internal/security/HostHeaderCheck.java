@@ -6,7 +6,9 @@ import io.gossip.transport.HostPort;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.routing.LastResult;
 import io.netty.util.NetUtil;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
@@ -30,6 +32,7 @@ public final class HostHeaderCheck {
 
     private final Set<String> names;
     private final boolean strict;
+    private final LastResult<String, Boolean> verdicts = new LastResult<>(this::contains);
 
     public HostHeaderCheck(String boundHost, Set<String> allowed) {
         names = Stream.concat(allowed.stream(), Stream.of(boundHost, "localhost"))
@@ -41,7 +44,7 @@ public final class HostHeaderCheck {
 
     /** Rejects a request with several {@code Host} headers. Vert.x itself rejects one without any. */
     public static void requireSingleHost(RoutingContext context) {
-        if (context.request().headers().getAll("Host").size() > 1) {
+        if (context.request().headers().getAll(HttpHeaders.HOST).size() > 1) {
             throw new HttpProblemException(400, INVALID_HOST);
         }
         context.next();
@@ -62,7 +65,7 @@ public final class HostHeaderCheck {
     /** Returns whether the {@code Host} header of a request is allowed. */
     public boolean allowsHostOf(HttpServerRequest request) {
         HostAndPort host = request.authority();
-        return host != null && contains(host.host());
+        return host != null && verdicts.of(host.host());
     }
 
     /** Returns whether a host is allowed, which means that an attacker's page cannot be served from it. */

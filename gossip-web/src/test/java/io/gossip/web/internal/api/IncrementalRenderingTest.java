@@ -85,6 +85,19 @@ class IncrementalRenderingTest {
         }
     }
 
+    @Test
+    void aQueryIsSmallOnlyIfItsRangeHasFewAndShortEntries() {
+        change(2_000, () -> KeyChange.Kind.SET);
+        List<KeyChange> changes = List.of(
+                new KeyChange("brief", "v", version + 1, KeyChange.Kind.SET),
+                new KeyChange("long", "v".repeat(5_000), version + 2, KeyChange.Kind.SET));
+        picture = picture.after(new KeysPublication(picture.sequence() + 1, "c", SELF, false, version + 2, 0, changes));
+
+        assertThat(List.of("", "a", "brief", "gossip:", "long", "missing"))
+                .filteredOn(prefix -> new KeyQuery(prefix, false, Optional.empty(), 1).isSmallIn(self()))
+                .containsExactly("brief", "missing");
+    }
+
     private void check(KeyQuery query) {
         List<KeyMutation> matching = self().entries(query.prefix()).stream()
                 .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, query.reserved()))

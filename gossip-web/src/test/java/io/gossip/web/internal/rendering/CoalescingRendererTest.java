@@ -65,6 +65,15 @@ class CoalescingRendererTest {
     }
 
     @Test
+    void rendersOnlySmallDocumentsOnTheCallersThread() {
+        var threads = new CoalescingRenderer<String, Thread>(
+                vertx, key -> key, key -> Thread.currentThread(), "small"::equals);
+
+        assertThat(threads.of("small").result()).isSameAs(Thread.currentThread());
+        assertThat(WebFixture.await(threads.of("large"))).isNotSameAs(Thread.currentThread());
+    }
+
+    @Test
     void doesNotCacheFailures() {
         assertThat(WebFixture.await(ask("broken").otherwise(List.of()))).isEmpty();
         assertThat(WebFixture.await(ask("broken").otherwise(List.of()))).isEmpty();
