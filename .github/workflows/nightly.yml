@@ -207,6 +207,11 @@ jobs:
               mvn -pl testing/explorer -am test -Dtest=FixedSeeds
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.seeds=200
             minutes: 30
+          - name: hiccup-matrix
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=HiccupMatrixTest
+              -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.hiccups=long
+            minutes: 30
           - name: secret-rotation
             command: >-
               mvn -pl gossip-cli -am test -Dtest=SecretRolloutIT -Dsurefire.failIfNoSpecifiedTests=false

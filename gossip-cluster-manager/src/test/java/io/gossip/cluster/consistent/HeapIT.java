@@ -3,9 +3,12 @@ package io.gossip.cluster.consistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.testkit.Partition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Values of 100 kB in members with {@code -Xmx256m}. {@link ProcessCluster} fails the test if a member runs out of memory. */
@@ -66,6 +69,39 @@ class HeapIT {
                     .as("failures after removals")
                     .isEmpty();
             assertThat(writer.size()).isEqualTo(growth.succeeded() - 5);
+        }
+    }
+
+    /** The state is nearly full, and values of 450 bytes bring the queue close to both of its limits. */
+    @Test
+    void rejectsTheExcessDuringAnOutage() {
+        try (ProcessCluster cluster = new ProcessCluster("heap-outage", 3, "-Dgossip.defaults=0.7")) {
+            ProcessCluster.Roles roles = cluster.bootstrap();
+            MemberHandle writer = roles.followers().get(0);
+            assertThat(put(writer, new MemberHandle.Keys(0, 480), 480).failures())
+                    .isEmpty();
+            List<Integer> others =
+                    List.of(roles.leader().host(), roles.followers().get(1).host());
+            cluster.network().setPartitions(List.of(new Partition(List.of(writer.host()), others, false, false)));
+
+            List<CompletableFuture<MemberHandle.Response>> batches = new ArrayList<>();
+            for (int second = 0; second < 30; second++) {
+                batches.add(writer.putBatch(new MemberHandle.Keys(MAX_ENTRIES, 100), 10_000, 10_000, 450, 1));
+                Timing.pass(Duration.ofSeconds(1));
+            }
+            cluster.report("heap after GC at the end of the outage: " + writer.heapMibAfterGc() + " MiB");
+            cluster.network().setPartitions(List.of());
+
+            List<OperationBatch.Result> results =
+                    batches.stream().map(writer::awaitBatch).toList();
+            int applied =
+                    results.stream().mapToInt(OperationBatch.Result::succeeded).sum();
+            cluster.report(applied + " writes were applied; the last batch: " + results.get(results.size() - 1));
+            assertThat(results.stream().flatMap(result -> result.failures().keySet().stream()))
+                    .as("failures in %s", results)
+                    .containsOnly(RemoteFailure.OVERLOADED);
+            assertThat(applied).isGreaterThanOrEqualTo(50_000);
+            cluster.awaitGroup();
         }
     }
 
