@@ -128,11 +128,11 @@ class StartHoldTest {
                 cluster.put("large", "key" + i, "x".repeat(100_000));
             }
             cluster.stop(0);
-            cluster.simulation.network().throttle(cluster.hosts.get(3), 1_250_000);
+            cluster.simulation.network().throttle(cluster.hosts.get(3), 750_000);
 
             assertThat(cluster.secondsUntilReady(cluster.start(3))).isBetween(12.0, 200.0);
             cluster.member(1).kill();
-            cluster.sleep(30); // the slow link still carries batches that the leader has repeated
+            cluster.sleep(5);
 
             cluster.assertDataAt(cluster.member(2));
         });
