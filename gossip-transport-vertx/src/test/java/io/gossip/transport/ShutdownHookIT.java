@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -134,6 +135,24 @@ class ShutdownHookIT {
     @Test
     void waitsForALeaveThatCanRun() throws Exception {
         assertThat(run(Leaving.class)).contains("handed over");
+    }
+
+    /** Exits on an event loop, while the admin server, whose stop precedes the leave, needs some time on its own loop. */
+    static final class Administered {
+        private Administered() {}
+
+        public static void main(String[] arguments) {
+            Vertx vertx = Vertx.vertx();
+            ShutdownHook.install(vertx, Duration.ofDays(1));
+            new DedicatedEventLoop(vertx, DedicatedEventLoop.Purpose.ADMIN)
+                    .stopWithVertx(() -> vertx.timer(2_000).onSuccess(later -> System.err.println("admin stopped")));
+            vertx.runOnContext(now -> System.exit(0));
+        }
+    }
+
+    @Test
+    void waitsForAStopOnADedicatedLoop() throws Exception {
+        assertThat(run(Administered.class)).contains("admin stopped");
     }
 
     @Test

@@ -113,7 +113,7 @@ public final class DedicatedEventLoop {
      */
     public void stopWithVertx(Supplier<Future<?>> stop) {
         closeHook = closed -> context.runOnContext(now -> Future.succeededFuture()
-                .compose(begun -> stop.get())
+                .compose(begun -> CloseSteps.track(context, stop.get()))
                 .eventually(context.closeFuture()::close)
                 .onComplete(stopped -> closed.succeed()));
         vertx.closeFuture().add(closeHook);
