@@ -4,6 +4,7 @@ package io.gossip.benchmarks.sessions;
 import io.gossip.benchmarks.SteadyRate;
 import io.gossip.benchmarks.sessions.BrowsingServer.Store;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,6 +86,34 @@ final class BrowsingComparison {
                 + row("failed requests, warm-up included", columns, column -> Long.toString(column.errors()));
     }
 
+    /** Loads {@code GossipSessionStore} on sides that run at once, in turns, and prints lines for {@code benchmarks/table.awk}. */
+    static void takeTurns(RunSettings settings, PrintStream out) throws IOException {
+        List<BrowsingComparison> runs = new ArrayList<>();
+        try {
+            for (Side side : settings.sides()) {
+                BrowsingComparison run = new BrowsingComparison(side, settings);
+                runs.add(run);
+                run.start(List.of(Store.GOSSIP));
+            }
+            for (int turn = -settings.warmUpSeconds() / settings.measuredSeconds(); turn < settings.turns(); turn++) {
+                for (BrowsingComparison run : runs) {
+                    double rate =
+                            run.load(new Workload(Store.GOSSIP, settings.writeEvery()), settings.measuredSeconds());
+                    if (turn >= 0) {
+                        out.printf(Locale.ROOT, "browsing throughput\t%s\trequests/s\t%.0f%n", run.side.id(), rate);
+                    }
+                }
+                Collections.reverse(runs);
+            }
+            for (BrowsingComparison run : runs) {
+                run.checkUpdates();
+                System.err.println(run.side.id() + ": " + run.errors.get(Store.GOSSIP) + " failed requests");
+            }
+        } finally {
+            runs.forEach(run -> run.cluster.close());
+        }
+    }
+
     private static String row(String label, List<Column> columns, Function<Column, String> cell) {
         return columns.stream().map(cell).collect(Collectors.joining(" | ", "| " + label + " | ", " |\n"));
     }
@@ -103,14 +132,7 @@ final class BrowsingComparison {
 
     private List<Column> measure() throws IOException {
         try (cluster) {
-            cluster.start();
-            for (Store store : Store.of(side)) {
-                sessionIds.put(
-                        store,
-                        cluster.members().stream()
-                                .map(member -> logIn(member, store, settings.sessionsPerMember()))
-                                .toList());
-            }
+            start(Store.of(side));
             String warmUp = warmUp();
             double[] rates = new double[workloads.size()];
             int turns = Math.max(1, settings.measuredSeconds() / TURN_SECONDS);
@@ -134,6 +156,17 @@ final class BrowsingComparison {
                         store == Store.NONE ? "–" : undoneLogouts(store)));
             }
             return columns;
+        }
+    }
+
+    private void start(List<Store> stores) throws IOException {
+        cluster.start();
+        for (Store store : stores) {
+            sessionIds.put(
+                    store,
+                    cluster.members().stream()
+                            .map(member -> logIn(member, store, settings.sessionsPerMember()))
+                            .toList());
         }
     }
 
@@ -190,7 +223,7 @@ final class BrowsingComparison {
     private void checkUpdates() {
         for (int i = 0; i < settings.members(); i++) {
             long missing = member(i).counter("updated");
-            for (Store store : Store.of(side)) {
+            for (Store store : sessionIds.keySet()) {
                 if (store != Store.NONE) {
                     List<String> ids =
                             Objects.requireNonNull(sessionIds.get(store)).get(i);

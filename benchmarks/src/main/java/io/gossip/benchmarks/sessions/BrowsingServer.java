@@ -54,7 +54,7 @@ final class BrowsingServer extends VerticleBase {
         Router router = Router.router(vertx);
         router.get(Store.NONE.path()).handler(request -> request.end("0123456789abcdef0123456789abcdef"));
         mount(router, Store.GENERIC, ClusteredSessionStore.create(vertx));
-        if (side == Side.GOSSIP) { // The other sides do not have the class.
+        if (!side.isPeer() && ClassLoader.getSystemResource("io/gossip/cluster/GossipSessionStore.class") != null) {
             mount(router, Store.GOSSIP, GossipSessionStore.create(vertx, "gossip-sessions"));
         }
         router.get("/counters")

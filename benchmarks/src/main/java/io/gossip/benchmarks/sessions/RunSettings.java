@@ -87,9 +87,14 @@ record RunSettings(
         if (settings.writeEvery() > 0
                 && (settings.writeEvery() == 1
                         || settings.measuredSeconds() == 0
-                        || settings.turns() + settings.idleMaps() + settings.workers() > 0)) {
+                        || settings.idleMaps() + settings.workers() > 0)) {
             throw new IllegalArgumentException(
-                    "--write-every must be at least 2, needs --seconds of at least 1, and excludes --turns, --idle-maps and --workers");
+                    "--write-every must be at least 2, needs --seconds of at least 1, and excludes --idle-maps and --workers");
+        }
+        if (settings.writeEvery() > 0
+                && settings.turns() > 0
+                && settings.sides().stream().anyMatch(Side::isPeer)) {
+            throw new IllegalArgumentException("--write-every with --turns needs --sides gossip,release");
         }
         if (settings.idleMaps() > 0 && settings.idleSeconds() == 0) {
             throw new IllegalArgumentException("--idle-maps needs --idle of at least 1");

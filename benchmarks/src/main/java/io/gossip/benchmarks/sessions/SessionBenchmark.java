@@ -44,6 +44,10 @@ public final class SessionBenchmark {
 
         Files.createDirectories(BenchmarkPaths.LOGS);
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        if (settings.turns() > 0 && settings.writeEvery() > 0) {
+            BrowsingComparison.takeTurns(settings, out);
+            return;
+        }
         if (settings.turns() > 0) {
             SideRun.takeTurns(settings, out);
             return;
