@@ -83,6 +83,11 @@ jobs:
               mvn -pl testing/explorer -am test -Dtest=MirrorsUnderFaultsTest -Dsurefire.failIfNoSpecifiedTests=false
               -Dgossip.runs=100 -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 30
+          - name: logins
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=LoginRacesTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.seeds=10 -Dgossip.seed=$RANDOM_SEED
+            minutes: 30
           - name: power-cuts
             command: >-
               mvn -pl testing/explorer -am test -Dtest=PowerCutTest -Dsurefire.failIfNoSpecifiedTests=false

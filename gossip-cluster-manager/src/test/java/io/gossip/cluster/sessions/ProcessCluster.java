@@ -102,11 +102,15 @@ final class ProcessCluster extends Cluster<MemberHandle> {
 
     /** Starts a member, which is one of the {@link #members()} only after {@link #awaitReady}. */
     MemberHandle launch(Release release) {
+        return launch(release, new JsonObject());
+    }
+
+    MemberHandle launch(Release release, JsonObject moreSettings) {
         return launch(
                 release,
                 network == null ? "127.0.0.1:0" : network.address(started.size()) + ":" + GOSSIP_PORT,
                 ready.stream().map(MemberHandle::address).toList(),
-                new JsonObject());
+                moreSettings);
     }
 
     MemberHandle awaitReady(MemberHandle member) {

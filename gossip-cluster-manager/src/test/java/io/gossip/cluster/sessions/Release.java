@@ -20,7 +20,8 @@ enum Release {
 
     V0_3_0("0.3.0", "core config transport-vertx cluster-common consistent cluster-manager"),
     V0_4_0("0.4.0", "core config transport-vertx cluster-common consistent cluster-manager"),
-    V0_5_0("0.5.0", "core config transport-vertx cluster-common persistence consistent cluster-manager");
+    V0_5_0("0.5.0", "core config transport-vertx cluster-common persistence consistent cluster-manager"),
+    V0_6_0("0.6.0", "core config transport-vertx cluster-common persistence consistent cluster-manager");
 
     private static final Pattern OWN_MODULE =
             Pattern.compile(".*[/\\\\]gossip-(?!test-kit)[^/\\\\]+(\\.jar|[/\\\\]target[/\\\\]classes)");

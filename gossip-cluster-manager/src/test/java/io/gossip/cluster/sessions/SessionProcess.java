@@ -83,6 +83,9 @@ public final class SessionProcess {
                 .setListenAddress(settings.getString("address"))
                 .setLifeLinePort(settings.getInteger("peerPort"));
         settings.getJsonArray("seeds").forEach(seed -> options.addSeedNode(seed.toString()));
+        if (settings.containsKey("defaults")) {
+            options.setDefaults(settings.getString("defaults"));
+        }
         if (settings.containsKey("expectedMembers")) {
             options.setExpectedMembers(settings.getInteger("expectedMembers")).setPhiThreshold(1_000);
         }

@@ -4,13 +4,19 @@ package io.gossip.cluster.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.sessions.ShopClient.Reply;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * A rolling update replaces 0.5.0 and the generic store with this version and its own store, and is then rolled back. Each user
- * sends one request at a time, because the generic store does not survive more.
+ * A rolling update replaces an earlier release with this version and its own store, and is then rolled back. Apart from double
+ * clicks, each user sends one request at a time, because the generic store does not survive more.
  */
 class StoreSwitchIT {
     private static final int MEMBERS = Scale.of("members", 2, 3);
@@ -21,7 +27,7 @@ class StoreSwitchIT {
     private final ShopClient client = new ShopClient();
 
     /** One port of each member in service, oldest first. */
-    private final List<Integer> ports = new ArrayList<>();
+    private final List<Integer> ports = new CopyOnWriteArrayList<>();
 
     private final List<Customer> active = new ArrayList<>();
 
@@ -45,12 +51,87 @@ class StoreSwitchIT {
         }
     }
 
+    @Test
+    void keepsADoubleClickAndItsLogoutInAnUpdateFrom060AndItsRollback() {
+        JsonObject strict = JsonObject.of("defaults", "0.6");
+        ScheduledExecutorService page = Executors.newSingleThreadScheduledExecutor();
+        try (client;
+                ProcessCluster cluster = new ProcessCluster("double-click", 256)) {
+            for (int i = 0; i < MEMBERS; i++) {
+                ports.add(cluster.awaitReady(cluster.launch(Release.V0_6_0, strict))
+                        .openShop(WebShop.Store.GOSSIP)
+                        .get(0));
+            }
+            replaceAll(
+                    cluster,
+                    Release.CURRENT,
+                    WebShop.Store.GOSSIP,
+                    JsonObject.of("defaults", "0.7"),
+                    () -> assertThat(doubleClick())
+                            .as("beside 0.6.0")
+                            .extracting(Reply::isConfirmed)
+                            .containsExactly(true, false));
+            Await.until(() -> assertThat(doubleClick())
+                    .as("when all know that 0.6.0 has left")
+                    .allMatch(Reply::isConfirmed));
+            List<Reply> early = doubleClick();
+            List<Reply> late = doubleClick();
+            String cookie = late.get(1).id();
+            var unused = page.scheduleWithFixedDelay(
+                    () -> ports.forEach(
+                            port -> List.of(early.get(0).id(), early.get(1).id(), cookie)
+                                    .forEach(id -> poll(port, id))),
+                    0,
+                    1,
+                    TimeUnit.SECONDS);
+
+            replaceAll(cluster, Release.CURRENT, WebShop.Store.GOSSIP, strict, () -> {});
+            visit(port(0), new Customer(early.get(0).id(), List.of("book")), "read");
+            logOut(early);
+            Await.until(() -> assertThat(client.stored(ports, late.get(0).id()))
+                    .as("the unused login after one session timeout")
+                    .noneMatch(Reply::isLoggedIn));
+            replaceAll(cluster, Release.V0_6_0, WebShop.Store.GOSSIP, strict, () -> {});
+            logOut(late);
+        } finally {
+            page.shutdownNow();
+        }
+    }
+
+    /** Renews a session. The member may be stopping, so the result is ignored. */
+    private void poll(int port, String id) {
+        var unused = client.send(port, id, "read", 0);
+    }
+
+    /** {@return the replies to two overlapping logins of a new guest at the newest member} */
+    private List<Reply> doubleClick() {
+        int port = ports.get(ports.size() - 1);
+        String guest = client.call(port, "", "guest").id();
+        CompletableFuture<Reply> second = client.send(port, guest, "click", WebShop.HOLD);
+        client.call(port, "", "held");
+        Reply first = client.call(port, guest, "click");
+        client.call(port, "", "release");
+        return List.of(first, Await.result("the second click", second));
+    }
+
+    private void logOut(List<Reply> clicks) {
+        visit(port(0), new Customer(clicks.get(1).id(), List.of("book")), "logout");
+        clicks.forEach(click -> loggedOut.add(new Customer(click.id(), List.of())));
+        browse();
+    }
+
     private void replaceAll(ProcessCluster cluster, Release release, WebShop.Store store) {
+        replaceAll(cluster, release, store, new JsonObject(), () -> {});
+    }
+
+    private void replaceAll(
+            ProcessCluster cluster, Release release, WebShop.Store store, JsonObject settings, Runnable whileMixed) {
         for (int i = 0; i < MEMBERS; i++) {
-            MemberHandle added = cluster.launch(release);
+            MemberHandle added = cluster.launch(release, settings);
             browse();
             ports.add(cluster.awaitReady(added).openShop(store).get(0));
             browse();
+            whileMixed.run();
 
             MemberHandle replaced = cluster.oldest();
             ports.remove(0);

@@ -5,6 +5,7 @@ import io.gossip.cluster.GossipSessionStore;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -25,6 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class WebShop extends VerticleBase {
     private static final int EVENT_LOOPS = 4;
 
+    /** Short enough for a test to see a session expire. */
+    private static final long GUEST_TIMEOUT_MILLIS = 30_000;
+
+    /** Instead of a time, makes a request work until the action {@code release}. The action {@code held} waits for such a request. */
+    static final int HOLD = -1;
+
     enum Store {
         GENERIC,
         GOSSIP
@@ -33,6 +40,8 @@ final class WebShop extends VerticleBase {
     private final GossipNode node;
     private final Store kind;
     private final List<Integer> ports;
+    private Promise<Void> held = Promise.promise();
+    private Promise<Void> released = Promise.promise();
 
     private WebShop(GossipNode node, Store kind, List<Integer> ports) {
         this.node = node;
@@ -58,6 +67,16 @@ final class WebShop extends VerticleBase {
         Router router = Router.router(vertx);
         router.get("/stored/:id")
                 .respond(request -> store.get(request.pathParam("id")).map(WebShop::describe));
+        router.get("/guest/0").respond(request -> {
+            Session guest = store.createSession(GUEST_TIMEOUT_MILLIS).put("cart", JsonObject.of("book", true));
+            return store.put(guest).map(describe(guest));
+        });
+        router.get("/held/0").respond(request -> held.future().map(describe(null)));
+        router.get("/release/0").respond(request -> {
+            held = Promise.promise();
+            released.complete();
+            return Future.succeededFuture(describe(null));
+        });
         router.route().handler(sessions);
         router.get("/:action/:millis")
                 .respond(request ->
@@ -69,13 +88,19 @@ final class WebShop extends VerticleBase {
     }
 
     private Future<Void> work(long millis) {
+        if (millis == HOLD) {
+            released = Promise.promise();
+            held.complete();
+            return released.future();
+        }
         return millis == 0 ? Future.succeededFuture() : vertx.timer(millis);
     }
 
     private Future<JsonObject> act(RoutingContext request, SessionHandler sessions) {
         Session session = request.session();
         String action = request.pathParam("action");
-        if (request.user() == null && !action.equals("login")) {
+        boolean isLogin = action.equals("login") || action.equals("click");
+        if (request.user() == null && !isLogin) {
             request.response().setStatusCode(401);
             return Future.succeededFuture(describe(null));
         }
@@ -86,14 +111,14 @@ final class WebShop extends VerticleBase {
                 session.put("profile", "x".repeat(1_000))
                         .put("cart", new JsonObject())
                         .put("coupon", true);
+            case "click" -> loaded.put("id", session.regenerateId().id());
             case "logout" -> request.userContext().clear();
             case "book" -> session.<JsonObject>get("cart").put("book", true);
             case "redeem" -> session.remove("coupon");
             default -> session.put(action, true);
         }
         AcknowledgementProbe probe = new AcknowledgementProbe(node);
-        Future<Void> flush =
-                action.equals("login") ? sessions.setUser(request, User.fromName("ada")) : sessions.flush(request);
+        Future<Void> flush = isLogin ? sessions.setUser(request, User.fromName("ada")) : sessions.flush(request);
         return flush.map("")
                 .otherwise(Throwable::toString)
                 .map(failure -> loaded.put("failure", failure).put("acknowledged", probe.allAcknowledged()));

@@ -5,16 +5,20 @@ import static io.gossip.browser.DashboardCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipSessionStore;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins and logouts with {@code GossipSessionStore}, at three members behind a load balancer without sticky sessions. */
 class LoginIT {
@@ -32,6 +36,13 @@ class LoginIT {
                 .then(r => r.text()).then(arguments[0]);
             """;
 
+    /** The second click makes the browser abandon the first request. */
+    private static final String DOUBLE_CLICK = """
+            const button = document.querySelector('button');
+            fetch('http://127.0.0.1:' + arguments[0], {mode: 'no-cors'}).then(() => button.click());
+            button.click();
+            """;
+
     private static final Applications applications = new Applications();
     private static final List<Applications.Member> members = new ArrayList<>();
     private static final Browser browser = Browser.open();
@@ -40,7 +51,9 @@ class LoginIT {
     static void startMembers() {
         for (int i = 0; i < 3; i++) {
             members.add(applications.start(
-                    options -> options.setClusterId("logins").setAdminAddress(null),
+                    options -> options.setClusterId("logins")
+                            .setLenientSessions(true)
+                            .setAdminAddress(null),
                     members.toArray(Applications.Member[]::new)));
         }
     }
@@ -91,6 +104,52 @@ class LoginIT {
         assertThat(browser.runAsync("late.then(r => r.text()).then(arguments[0])"))
                 .isEqualTo("anonymous");
         assertThat(user()).isEqualTo(user);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDoubleClickKeepsTheBasketAndItsLogoutIsFinal(boolean pauses) {
+        DoubleClickSite site = new DoubleClickSite();
+        Vertx front = members.get(0).vertx();
+        List<Integer> ports = members.stream()
+                .limit(pauses ? 2 : 3)
+                .map(member -> site.serve(member.vertx()))
+                .toList();
+        RoundRobinProxy proxy = new RoundRobinProxy(front, ports);
+        browser.go(proxy.url("/?buy=book"));
+        CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+        try {
+            if (pauses) {
+                pause(members.get(2), resumed);
+            }
+            browser.execute(DOUBLE_CLICK, site.serveSignal(front));
+            browser.awaitText("h1", "ada, book");
+        } finally {
+            resumed.complete(true);
+        }
+        assertThat(site.logins()).hasSize(2).doesNotHaveDuplicates().contains(sessionId());
+
+        browser.click("button");
+
+        browser.awaitText("h1", "anonymous, empty");
+        for (String id : site.logins()) {
+            awaitEnd(id);
+            browser.execute("document.cookie = 'vertx-web.session=' + arguments[0]", id);
+            browser.go(proxy.url("/"));
+            assertThat(browser.text("h1")).isEqualTo("anonymous, empty");
+        }
+        browser.await(
+                "all members are in sync for the next test",
+                () -> members.stream()
+                        .allMatch(member ->
+                                GossipSessionStore.create(member.vertx()).retryTimeout() == 250));
+    }
+
+    /** Blocks the thread on which a member gossips and acknowledges writes. */
+    private static void pause(Applications.Member member, CompletableFuture<Boolean> resumed) {
+        Promise<Void> paused = Promise.promise();
+        member.node().withState(access -> paused.tryComplete() && resumed.join());
+        await(paused.future());
     }
 
     private static RoundRobinProxy serve(LoginSite.Poll poll, boolean lazy) {

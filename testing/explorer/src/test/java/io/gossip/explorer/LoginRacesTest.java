@@ -4,6 +4,7 @@ package io.gossip.explorer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipSessionStore;
+import io.gossip.common.internal.status.Health;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -65,6 +66,22 @@ class LoginRacesTest {
             shop.sleep(5_000);
 
             assertThat(races.storesSecondLogin(40)).isFalse();
+        });
+    }
+
+    @Test
+    void theNotesOfALoginTakeLessThanOneKilobyte() {
+        Shop.run(Shop.Kind.EVENTUAL, options -> options.setDefaults("0.7"), shop -> {
+            Races races = new Races(shop, 1);
+            assertThat(races.stored(races.send(races.ada(), 1, "logout"))).isTrue();
+            shop.sleep(2_000);
+            long notes = Health.managerStatus(
+                            Objects.requireNonNull(shop.member(1).node()))
+                    .orElseThrow()
+                    .bytes();
+            System.out.println("The notes of a login take " + notes + " bytes");
+
+            assertThat(notes).isBetween(1L, 1_000L);
         });
     }
 
