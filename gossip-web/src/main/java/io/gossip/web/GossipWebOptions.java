@@ -86,7 +86,7 @@ public class GossipWebOptions {
      *
      * <ul>
      *   <li>It reads the token files at its start and whenever they change, so {@link WebSecurityOptions#getTokens} does not list
-     *       their tokens. Tokens that you set there replace them.
+     *       their tokens. Tokens that you set there replace them. Other paths need a new deployment.
      *   <li>Without tokens, its deployment fails on an address beyond the loopback.
      *   <li>Beside a {@code GossipClusterManager} with admin token files, it grants nothing that those would refuse. Without
      *       tokens of its own, it uses theirs.

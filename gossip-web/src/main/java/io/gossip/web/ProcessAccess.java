@@ -97,7 +97,7 @@ final class ProcessAccess {
     }
 
     private String addressSource(GossipWebOptions options) {
-        return options.getHost().equals(settings.address().host())
+        return address(options).equals(settings.address())
                 ? settings.source(LISTEN_ADDRESS)
                 : "the address in GossipWebOptions";
     }
