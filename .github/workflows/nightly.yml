@@ -85,8 +85,8 @@ jobs:
             minutes: 30
           - name: logins
             command: >-
-              mvn -pl testing/explorer -am test -Dtest=LoginRacesTest -Dsurefire.failIfNoSpecifiedTests=false
-              -Dgossip.seeds=10 -Dgossip.seed=$RANDOM_SEED
+              mvn -pl testing/explorer -am test -Dtest=LoginRacesTest,SessionDifferentialTest -Dsurefire.failIfNoSpecifiedTests=false
+              -Dgossip.scripts=1000 -Dgossip.seeds=10 -Dgossip.seed=$RANDOM_SEED
             minutes: 30
           - name: power-cuts
             command: >-
