@@ -10,7 +10,10 @@ import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,27 @@ class SlowLinkTest {
             cluster.powerOff(leader);
             cluster.sleep(5);
             assertThat(cluster.add(2, 1)).isEqualTo(6);
+        });
+    }
+
+    @Test
+    void writesKeepUpAfterTheRoundTripHasGrown() {
+        DurableCluster.run(cluster -> {
+            cluster.options.setConsistentDataDir(null);
+            cluster.form(3);
+            int leader = cluster.leader(0);
+            String value = "x".repeat(VALUE_BYTES / 2);
+            cluster.call(leader, data -> data.map("m").put("k", value));
+            cluster.simulation.network().delay(cluster.host(leader), ofMillis(160));
+
+            List<Future<Void>> writes = new ArrayList<>();
+            for (int i = 0; i < 300; i++) {
+                writes.add(cluster.submit(leader, data -> data.map("m").put("k", value)));
+                cluster.simulation.sleep(ofMillis(33));
+            }
+            cluster.simulation.await(() -> writes.stream().allMatch(Future::isComplete));
+
+            assertThat(writes.stream().filter(Future::failed).count()).isZero();
         });
     }
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * entry. The channel is ordered, so the follower accepts those if the batch has arrived, and rejects them if it was lost. They
  * are ordinary Raft requests, so safety does not depend on that order. The size of a batch follows the measured round trips,
  * because heartbeats wait behind it. The shortest round trip stands for the latency, which smaller batches would not reduce.
+ * The latency can rise, as can the flush time. So each late batch lowers the size, and at the lowest, the latency is measured anew.
  *
  * <p><b>Threads:</b> not thread-safe.
  */
@@ -91,9 +92,13 @@ final class BatchPacer {
         shortestNanos = Math.min(shortestNanos, roundTripNanos);
         long fittingBytes = (long) ((double) bytes * (shortestNanos + TRANSFER_NANOS) / roundTripNanos);
         // A batch that was in time lowers nothing. Growth is gradual, because a shaped link lets a first burst through.
-        long wanted =
-                fittingBytes < bytes ? fittingBytes : Math.max(limitBytes, Math.min(fittingBytes, 2 * limitBytes));
+        long wanted = fittingBytes < bytes
+                ? Math.min(fittingBytes, limitBytes * 3 / 4)
+                : Math.max(limitBytes, Math.min(fittingBytes, 2 * limitBytes));
         limitBytes = Math.max(MIN_LIMIT_BYTES, Math.min(wanted, MAX_LIMIT_BYTES));
+        if (wanted < MIN_LIMIT_BYTES) {
+            shortestNanos = Long.MAX_VALUE;
+        }
     }
 
     /** {@return whether the entries after {@code matchIndex} up to {@code lastIndex} have at most the size of some batches} */

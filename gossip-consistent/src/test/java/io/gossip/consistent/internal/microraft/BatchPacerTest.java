@@ -96,6 +96,14 @@ class BatchPacerTest {
     }
 
     @Test
+    void batchesRecoverAfterTheLatencyHasRisen() {
+        settledCount(100_000, 100_000, 1);
+        settledCount(100_000, 100_000, 270);
+
+        assertThat(settledCount(100_000, 100_000, 270)).isEqualTo(10);
+    }
+
+    @Test
     void repeatsALargeBatchOnlyAfterARejection() {
         AppendEntriesRequest request = request(3, 10_000);
         pacer.paced(request);
