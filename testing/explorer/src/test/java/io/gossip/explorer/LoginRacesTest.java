@@ -73,16 +73,23 @@ class LoginRacesTest {
     void theNotesOfALoginTakeLessThanOneKilobyte() {
         Shop.run(Shop.Kind.EVENTUAL, options -> options.setDefaults("0.7"), shop -> {
             Races races = new Races(shop, 1);
-            assertThat(races.stored(races.send(races.ada(), 1, "logout"))).isTrue();
+            races.ada();
             shop.sleep(2_000);
-            long notes = Health.managerStatus(
-                            Objects.requireNonNull(shop.member(1).node()))
-                    .orElseThrow()
-                    .bytes();
+            long withNotes = usedBytes(shop);
+            String id = races.ada();
+            assertThat(races.stored(races.send(id, 1, "newid"))).isTrue(); // which ends its notes
+            shop.sleep(2_000);
+            long notes = 2 * withNotes - usedBytes(shop);
             System.out.println("The notes of a login take " + notes + " bytes");
 
             assertThat(notes).isBetween(1L, 1_000L);
         });
+    }
+
+    private static long usedBytes(Shop shop) {
+        return Health.managerStatus(Objects.requireNonNull(shop.member(1).node()))
+                .orElseThrow()
+                .bytes();
     }
 
     private static Future<HttpServer> serve(Vertx vertx) {

@@ -54,7 +54,7 @@ class SessionWritesTest {
 
             shop.store(1, socket.put("count", socket.<Integer>get("count") + 1));
 
-            assertThat(shop.copies(id)).containsOnly(Map.of("cart", new JsonObject(), "count", 6, "theme", "dark"));
+            assertThat(shop.copies(id)).containsOnly(Map.of("cart", new JsonObject(), "count", 6));
         });
     }
 
@@ -108,7 +108,7 @@ class SessionWritesTest {
 
     @ParameterizedTest
     @EnumSource
-    void inAFullMapANewIdKeepsTheSessionAndItsRemovals(Kind kind) {
+    void inAFullMapALoginKeepsTheSessionAndItsRemovals(Kind kind) {
         Shop.run(kind, options -> options.setMaxMapBytes(1L << 20).setMaxConsistentBytes(1L << 20), shop -> {
             String id = shop.logIn(HOUR);
             byte[] photo = new byte[100_000];
@@ -118,7 +118,9 @@ class SessionWritesTest {
                                     store -> store.put(store.createSession(HOUR).put("photo", photo))))))
                     .last()
                     .isNotNull();
-            Session session = shop.load(1, id).regenerateId().put("user", null).put("photo", new byte[120_000]);
+            Session session = SessionSafetyTest.logIn(shop.load(1, id), "bob")
+                    .put("user", null)
+                    .put("photo", new byte[120_000]);
 
             assertThat(shop.failureOf(shop.flush(1, session))).isInstanceOf(IllegalStateException.class);
             assertThat(shop.failureOf(shop.flush(1, session))).isInstanceOf(IllegalStateException.class);

@@ -90,7 +90,7 @@ record ConsistentSessions(AsyncMap<?, ?> map, BinaryMap values, LongSupplier wal
 
     /** A removal leaves no trace that would tell a parallel login from a logout, so only the first login succeeds. */
     @Override
-    public Future<Move> take(String id, @Nullable Login login) {
+    public Future<Move> take(String id, String newId, @Nullable Login login) {
         return values.removeBytes(writeForLookup(id))
                 .map(last -> new Move(last, false, Future.succeededFuture(), Future.succeededFuture(false)));
     }

@@ -281,7 +281,8 @@ public final class LocalReplicaMapAccess {
         };
     }
 
-    private <T extends @Nullable Object> Future<T> onNode(long bytes, Supplier<T> task) {
+    /** Runs a reader on the node, after the writes that were called before. */
+    <T extends @Nullable Object> Future<T> onNode(long bytes, Supplier<T> task) {
         Promise<T> result = callbacks.promise();
         submit(access -> complete(result, task.get(), null), result, bytes, () -> {});
         return result.future();

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gossip.cluster.internal.maps.SessionTable.Login;
 import io.gossip.cluster.internal.maps.SessionTable.Row;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
+import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.SessionFormat;
 import io.gossip.cluster.internal.maps.store.SessionValue;
 import io.vertx.core.Future;
@@ -16,12 +17,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Links the <em>siblings</em>: the logins that began with one anonymous session, as those of a double click do.
  *
  * <p>Each login notes its new id under the old one, and the old id under its new one. A note is a set of ids. It has the form of a
  * session, with the ids as attributes, so that replicas of every release join concurrent additions.
+ *
+ * <p>A third kind of note lists the predecessors of a {@linkplain IdChange provisional id}. Nobody waits for the removal of a note: if that
+ * fails, the note expires.
  *
  * <p>The notes have a map of their own, which no cookie reaches. They decide only whether a login may be stored and which sessions
  * end together. Neither an id nor an attribute of one sibling ever reaches another, because that would be session fixation.
@@ -31,6 +37,10 @@ record LoginNotes(ReplicatedSessions table) {
 
     private static final String FROM = "from ";
     private static final String TO = "to ";
+    private static final String AFTER = "after ";
+
+    /** The number of provisional ids that may follow each other. */
+    private static final int MAX_PREDECESSORS = 8;
 
     /** HTTP/2 usually allows 100 requests at a time. */
     private static final int MAX_LOGINS = 128;
@@ -50,16 +60,72 @@ record LoginNotes(ReplicatedSessions table) {
             return (count == 0 ? isAlive.getAsBoolean() : count < MAX_LOGINS) && doAllEndSiblings();
         };
         return Future.join(
-                        add(TO + login.id(), old, ttlMillis, mayJoin), add(FROM + old, login.id(), ttlMillis, mayJoin))
+                        add(TO + login.id(), () -> Set.of(old), ttlMillis, mayJoin),
+                        add(FROM + old, () -> Set.of(login.id()), ttlMillis, mayJoin))
                 .mapEmpty();
     }
 
-    private Future<?> add(String note, String id, long ttlMillis, BooleanSupplier condition) {
+    /** Notes a provisional id, if every member reads that. The gossip fallback has too little space. */
+    Future<?> addProvisional(String old, String id) {
+        return add(
+                AFTER + id,
+                () -> withPredecessors(old),
+                LocalMapEntryStore.TOMBSTONE_MILLIS,
+                () -> ids(AFTER + old).size() < MAX_PREDECESSORS
+                        && !table.maps().fallback().isActive()
+                        && doAllEndSiblings());
+    }
+
+    boolean isProvisional(String id) {
+        return table.peek(AFTER + id) != null;
+    }
+
+    /** {@return an id, and those whose logout can still revoke it} */
+    Set<String> withPredecessors(String id) {
+        Set<String> all = new TreeSet<>(ids(AFTER + id));
+        all.add(id);
+        return all;
+    }
+
+    void confirm(String id) {
+        remove(() -> Stream.of(AFTER + id));
+    }
+
+    /** Removes the notes of an id that was refused or revoked, except for those that a sibling needs. */
+    void withdraw(String id) {
+        remove(() -> Stream.concat(
+                Stream.of(AFTER + id, TO + id),
+                originsOf(id).stream()
+                        .filter(old ->
+                                loginsFrom(old).stream().allMatch(other -> other.equals(id) || !leadsBack(other, old)))
+                        .map(old -> FROM + old)));
+    }
+
+    /** Removes the notes of a login and its siblings, which have all ended. No further login can join them. */
+    void close(String old, String id) {
+        remove(() -> Stream.concat(
+                Stream.of(FROM + old, TO + id), loginsFrom(old).stream().map(other -> TO + other)));
+    }
+
+    boolean isClosed(String old) {
+        return table.isRemoved(FROM + old);
+    }
+
+    private void remove(Supplier<Stream<String>> notes) {
+        table.onNode(() -> notes.get()
+                        .distinct()
+                        .filter(note -> table.peek(note) != null)
+                        .toList())
+                .onSuccess(table::endEach);
+    }
+
+    private Future<?> add(String note, Supplier<Set<String>> added, long ttlMillis, BooleanSupplier condition) {
         return table.update(note, null, ttlMillis, current -> {
             if (!condition.getAsBoolean()) {
                 return null;
             }
-            Map<String, ByteBuffer> forms = new HashMap<>(Map.of(id, form(id)));
+            Map<String, ByteBuffer> forms = new HashMap<>();
+            added.get().forEach(id -> forms.put(id, form(id)));
             ids(note).forEach(other -> forms.put(other, form(other)));
             return SessionFormat.encode(SessionValue.of(new SessionValue.Header("", 0, 0, 0), 0, forms));
         });
@@ -81,10 +147,9 @@ record LoginNotes(ReplicatedSessions table) {
         return ids(TO + id).contains(old);
     }
 
-    Set<String> siblingsOf(String id) {
-        Set<String> siblings = new TreeSet<>();
-        ids(TO + id).forEach(old -> siblings.addAll(loginsFrom(old)));
-        return siblings.remove(id) ? siblings : Set.of();
+    /** {@return the id with which a login began; none for another session} */
+    Set<String> originsOf(String id) {
+        return ids(TO + id);
     }
 
     private static ByteBuffer form(String id) {

@@ -6,9 +6,10 @@ import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * timestamp: it fits into a full map, is kept for absent members, and is understood by earlier releases. The removal for a
  * logout outranks that for a new id, so a request that moves a session notices a concurrent logout.
  *
- * <p>A new id is written without waiting for the other members, because the browser already has it. When they have acknowledged the
- * end of the old id, each logout that they had made has arrived, and the move is checked again. {@link LoginNotes} lets several
- * logins move one anonymous session.
+ * <p>{@link IdChange} gives a session a new id, and {@link LoginNotes} lets several logins move one anonymous session.
+ *
+ * <p><b>Threads:</b> whether and how an id has ended can be read only on the node.
  */
 record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicationRuntime maps)
         implements SessionTable {
-    private static final int MOVED = 0;
-    private static final int DELETED = 1;
+    static final int MOVED = 0;
+    static final int DELETED = 1;
 
     @Override
     public Future<@Nullable Row> read(String id) {
@@ -54,7 +55,9 @@ record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicat
                 key,
                 value.length,
                 value.length <= freedBytes,
-                () -> maps.store().get(key) == null ? maps.replica().prepare(key, value, ttlMillis) : null,
+                () -> maps.store().get(key) == null && !hasEnded(key)
+                        ? maps.replica().prepare(key, value, ttlMillis)
+                        : null,
                 (previous, written) -> row(key));
     }
 
@@ -63,9 +66,16 @@ record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicat
         return failure instanceof MapFullException;
     }
 
+    /** A logout also ends the id with which its login began. That revokes the parallel logins that are still under way. */
     @Override
     public Future<Void> end(String id) {
-        return Future.join(end(key(id)), endSiblings(id, () -> true)).mapEmpty();
+        Future<Void> removed = end(key(id));
+        return onNode(() -> notes().originsOf(id))
+                .compose(origins -> endSiblings(id, origins, Future.join(removed, endEach(origins))));
+    }
+
+    Future<Void> endEach(Collection<String> ids) {
+        return Future.join(ids.stream().map(id -> end(key(id))).toList()).mapEmpty();
     }
 
     private Future<Void> end(QualifiedMapKey key) {
@@ -75,58 +85,38 @@ record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicat
 
     @Override
     public Future<Void> revoke(String id) {
-        return end(key(id));
+        return end(key(id)).onSuccess(ended -> notes().withdraw(id));
     }
 
     @Override
-    public Future<Move> take(String id, @Nullable Login login) {
-        QualifiedMapKey key = key(id);
-        // The notes go first, so that whoever sees the removal has them. Without them, there is just no copy.
-        Future<Void> noted = login == null ? Future.succeededFuture() : notes().add(id, login, () -> row(key) != null);
-        AtomicReference<@Nullable Row> last = new AtomicReference<>();
-        Future<Boolean> removed = access.write(
-                key,
-                0,
-                () -> {
-                    last.set(row(key));
-                    return hasEnded(key) ? null : removal(key, MOVED);
-                },
-                (previous, written) -> true);
-        // A read of the key follows its write. A request whose session has ended must not disturb the sibling that
-        // ended it.
-        Future<Void> acknowledged = Future.join(
-                        removed, endSiblings(id, () -> last.get() != null), noted.otherwiseEmpty())
-                .mapEmpty();
-        Supplier<Boolean> isValid =
-                () -> isMoved(key) && (last.get() != null || (login != null && mayCopy(id, login.id())));
-        return access.read(key, isValid).map(wasValid -> {
-            Row row = wasValid ? last.get() : null;
-            Future<Boolean> isRevoked = acknowledged
-                    .transform(any ->
-                            access.read(key, () -> row == null ? !isValid.get() : isRemoved(key) && !isMoved(key)))
-                    .otherwise(true);
-            return new Move(row == null ? null : row.bytes(), wasValid && row == null, acknowledged, isRevoked);
-        });
+    public Future<Move> take(String id, String newId, @Nullable Login login) {
+        return new IdChange(this, id, newId, login).start();
     }
 
-    /** {@return whether a login has siblings, all of which can end it, and none of which has ended or been given a new id} */
-    private boolean mayCopy(String old, String id) {
-        LoginNotes notes = notes();
-        Set<String> logins = notes.loginsFrom(old);
-        return logins.size() > 1
-                && logins.contains(id)
-                && logins.stream()
-                        .allMatch(login -> notes.leadsBack(login, old) && (login.equals(id) || !isRemoved(key(login))));
+    /**
+     * Ends the known siblings at once, and then those whose notes have arrived with the acknowledgements. The notes go last, because
+     * a logout that fails needs them again.
+     */
+    Future<Void> endSiblings(String id, Set<String> origins, Future<?> removed) {
+        if (origins.isEmpty()) {
+            return removed.mapEmpty();
+        }
+        Set<String> ended = new HashSet<>(Set.of(id)); // used on the node
+        Supplier<Future<Void>> endOthers = () -> onNode(() -> origins.stream()
+                        .flatMap(origin -> notes().loginsFrom(origin).stream())
+                        .filter(ended::add)
+                        .toList())
+                .compose(this::endEach);
+        return Future.join(removed, endOthers.get())
+                .compose(acknowledged -> endOthers.get())
+                .onSuccess(all -> origins.forEach(origin -> notes().close(origin, id)));
     }
 
-    private Future<Void> endSiblings(String id, BooleanSupplier condition) {
-        return access.read(key(id), () -> condition.getAsBoolean() ? notes().siblingsOf(id) : Set.<String>of())
-                .compose(others -> Future.join(
-                        others.stream().map(other -> end(key(other))).toList()))
-                .mapEmpty();
+    <T> Future<T> onNode(Supplier<T> reader) {
+        return access.onNode(0, reader);
     }
 
-    private LoginNotes notes() {
+    LoginNotes notes() {
         return new LoginNotes(new ReplicatedSessions(LoginNotes.MAP_PREFIX + name, access, maps));
     }
 
@@ -135,8 +125,16 @@ record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicat
         return maps.position();
     }
 
+    /** A login during the first pass loses its notes, without which it must not stay. */
     @Override
     public Future<Void> clear() {
+        ReplicatedSessions notes = notes().table();
+        return endAll().compose(ended -> access.size(notes.name()))
+                .compose(count ->
+                        count == 0 ? Future.succeededFuture() : notes.endAll().compose(ended -> endAll()));
+    }
+
+    private Future<Void> endAll() {
         return access.entries(name)
                 .compose(all -> EventuallyConsistentMap.removeAll(
                         all.keySet().iterator(), key -> end(new QualifiedMapKey(name, key)), new AtomicReference<>()));
@@ -147,25 +145,33 @@ record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicat
         return maps.mayLag();
     }
 
-    private VersionedMapEntry removal(QualifiedMapKey key, int rank) {
+    VersionedMapEntry removal(QualifiedMapKey key, int rank) {
         VersionedMapEntry removal = maps.replica().prepare(key, null, 0);
         return hasEnded(key) ? removal : removal.asFinal(rank);
     }
 
     private boolean hasEnded(QualifiedMapKey key) {
-        VersionedMapEntry entry = maps.store().get(key);
-        return entry != null && entry.isRemoval() && VersionedMapEntry.isFinal(entry.timestamp());
+        return maps.store().finalRank(key) >= MOVED;
     }
 
-    private boolean isRemoved(QualifiedMapKey key) {
+    /** vertx-web's store ends a session with an ordinary removal. */
+    boolean isRemoved(String id) {
+        QualifiedMapKey key = key(id);
         VersionedMapEntry entry = maps.store().get(key);
-        return entry != null && entry.isRemoval();
+        return entry == null ? hasEnded(key) : entry.isRemoval();
+    }
+
+    boolean isFinallyRemoved(String id) {
+        return hasEnded(key(id));
     }
 
     /** Each logout raises the rank, also after a move. */
-    private boolean isMoved(QualifiedMapKey key) {
-        VersionedMapEntry entry = maps.store().get(key);
-        return entry != null && entry.hasFinalRank(MOVED);
+    boolean isMoved(String id) {
+        return maps.store().finalRank(key(id)) == MOVED;
+    }
+
+    boolean isLoggedOut(String id) {
+        return maps.store().finalRank(key(id)) >= DELETED;
     }
 
     /** Reads within another operation, which has already waited for its turn. */
@@ -181,7 +187,7 @@ record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicat
         return entry == null || value == null ? null : new Row(value, entry.remainingMillis(now));
     }
 
-    private QualifiedMapKey key(String id) {
+    QualifiedMapKey key(String id) {
         return new QualifiedMapKey(name, MapKeyValueSerializer.writeForLookup(id));
     }
 }

@@ -95,8 +95,8 @@ public interface SessionTable {
     /** Ends a new id that came too late. Ending its siblings too would defeat a password change in one of them. */
     Future<Void> revoke(String id);
 
-    /** Ends a session that gets a new id, with those of parallel logins. It completes when the id has ended at this member. */
-    Future<Move> take(String id, @Nullable Login login);
+    /** Ends a session that gets a new id, with those of parallel logins. It completes when the new id may be written. */
+    Future<Move> take(String id, String newId, @Nullable Login login);
 
     /** {@return a number that differs between the members whose writes can be concurrent} */
     int writer();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * that has ended. A new id gets the last value of the old one, and so keeps the changes of parallel requests.
  *
  * <p>After a conflict, each flush fails until the application has made another change, because vertx-web repeats a failed flush by
- * itself. A conflict over the user is permanent.
+ * itself. A refused write is dropped as a whole. If it changes the user, it is kept as a whole, and so is its conflict.
  *
  * <p><b>Threads:</b> its session runs one operation at a time.
  */
@@ -91,7 +91,7 @@ final class SessionWriter {
         String old = storedId;
         return old == null || old.equals(id)
                 ? Future.succeededFuture()
-                : move(sessions, old, null, Future::succeededFuture);
+                : move(sessions, old, id, null, Future::succeededFuture);
     }
 
     Future<Void> store(Sessions sessions, String id, List<Change> changes, ClassLoader loader) {
@@ -110,7 +110,7 @@ final class SessionWriter {
         Supplier<Future<Void>> write = () -> attempt(sessions, id, loader, MAX_ATTEMPTS);
         return old == null || old.equals(id)
                 ? write.get()
-                : move(sessions, old, isLogin(sessions) ? new Login(id, timeoutMillis) : null, write);
+                : move(sessions, old, id, isLogin(sessions) ? new Login(id, timeoutMillis) : null, write);
     }
 
     /** A session with a user is never copied, or a stolen cookie would survive the new id of a password change. */
@@ -126,8 +126,9 @@ final class SessionWriter {
     }
 
     /** Writes the new id as soon as the old one has ended here, and ends it again if a logout was on its way. */
-    private Future<Void> move(Sessions sessions, String old, @Nullable Login login, Supplier<Future<Void>> write) {
-        return sessions.table().take(old, login).compose(move -> {
+    private Future<Void> move(
+            Sessions sessions, String old, String id, @Nullable Login login, Supplier<Future<Void>> write) {
+        return sessions.table().take(old, id, login).compose(move -> {
             byte[] last = move.last();
             if (last != null) {
                 seen = last;
@@ -214,7 +215,7 @@ final class SessionWriter {
                             moved != null
                                     ? moved
                                     : SessionValue.of(new SessionValue.Header(id, timeoutMillis, 0, 0), 0, Map.of()))
-                    .recover(failure -> moved != null && sessions.table().isFull(failure)
+                    .recover(failure -> moved != null && sessions.table().isFull(failure) && changesUser()
                             ? keep(moved).transform(kept -> Future.failedFuture(failure))
                             : Future.failedFuture(failure))
                     .map(this::finish);
@@ -230,13 +231,22 @@ final class SessionWriter {
             return sessions.table().create(id, first, ttlMillis, freedBytes);
         }
 
-        /** Saves a session whose old id has ended, and whose changes do not fit. Those that may be a logout need no space. */
+        private boolean changesUser() {
+            return changes.stream()
+                    .anyMatch(change -> AttributeCodec.isOfUser(change)
+                            && (AttributeCodec.hasUser(change.before()) || AttributeCodec.hasUser(change.after())));
+        }
+
+        /**
+         * Saves a session whose old id has ended, without its user and the other attributes whose changes do not fit. That is safe only
+         * because nobody is logged in afterwards: any attribute may grant or restrict access.
+         */
         private Future<@Nullable Row> keep(SessionValue moved) {
             accepted = changes.stream()
-                    .filter(change -> AttributeCodec.isOfUser(change)
-                            ? !AttributeCodec.hasUser(change.after())
-                            : change.after() == null)
+                    .filter(change -> moved.form(change.name()) != null)
+                    .map(change -> new Change(change.name(), change.before(), null))
                     .toList();
+            unconfirmed.replaceAll((name, change) -> new Change(name, null, change.after()));
             return create(moved);
         }
 
@@ -292,7 +302,13 @@ final class SessionWriter {
                     sessions.conflicts().lostAfter(accepted, own.clock(), value).forEach(this::lose);
                 }
             }
-            lost.forEach(this::lose);
+            if (own != null || lost.isEmpty()) {
+                lost.forEach(this::lose);
+            } else if (changes.stream().anyMatch(AttributeCodec::isOfUser)) {
+                hasLost = true;
+            } else {
+                changes.forEach(this::lose);
+            }
             if (hasLost) {
                 throw sessions.conflicts().failure();
             }

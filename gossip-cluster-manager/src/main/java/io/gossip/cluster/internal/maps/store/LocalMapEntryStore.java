@@ -105,6 +105,16 @@ public final class LocalMapEntryStore {
         return buckets.get(key.bucket()).get(key);
     }
 
+    /** {@return the rank of a key's final removal, also if only its record is left; -1 if there is none} */
+    public int finalRank(QualifiedMapKey key) {
+        VersionedMapEntry entry = get(key);
+        if (entry != null && !entry.isRemoval()) {
+            return -1;
+        }
+        long recorded = removals.removedUpTo(key, VersionedMapEntry.FINAL_TIMESTAMP);
+        return VersionedMapEntry.finalRankOf(entry == null ? recorded : Math.max(recorded, entry.timestamp()));
+    }
+
     public Bucket bucket(int index) {
         return buckets.get(index);
     }

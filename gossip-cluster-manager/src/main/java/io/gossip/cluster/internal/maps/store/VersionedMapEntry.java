@@ -39,7 +39,7 @@ public record VersionedMapEntry(
     private static final int REMOVAL_CHECKSUM = -1;
 
     /** Final removals begin here, which a wall clock reaches after the year 10000. */
-    private static final long FINAL_TIMESTAMP = 1L << 60;
+    static final long FINAL_TIMESTAMP = 1L << 60;
 
     /** A key that is written after a final removal counts on from there, so its next one lies this many writes ahead. */
     private static final long FINAL_STEP = 1L << 24;
@@ -123,9 +123,9 @@ public record VersionedMapEntry(
         return OVERHEAD_BYTES + key.length() + (value == null ? 0L : value.length);
     }
 
-    /** {@return whether this is a final removal of that rank, which no further removal has followed} */
-    public boolean hasFinalRank(int rank) {
-        return isRemoval() && isFinal(timestamp) && timestamp % FINAL_STEP == rank;
+    /** {@return the rank of a removal, which each further one raises; -1 if it is not final} */
+    static int finalRankOf(long timestamp) {
+        return isFinal(timestamp) ? (int) (timestamp % FINAL_STEP) : -1;
     }
 
     /** {@return this removal with a timestamp that beats every write which has not seen it, and removals of a lower rank} */
