@@ -51,7 +51,7 @@ record BrowserRules(History history, Exemptions exemptions) {
                     .mapToDouble(visit -> visit.flushing)
                     .reduce(History.NEVER, Math::min);
             for (Visit change : session) {
-                if (change.refused != History.NEVER && change.purpose != Purpose.APPEND) {
+                if (change.refused != History.NEVER && (change.purpose != Purpose.APPEND || isLenient(change))) {
                     boolean isChange = change.purpose != Purpose.READ;
                     verdict.judge(
                             isChange && (ending != History.NEVER || change.refused >= expiry(session, change)),
@@ -65,7 +65,7 @@ record BrowserRules(History history, Exemptions exemptions) {
                     session.stream()
                             .filter(read -> change.confirmed < read.invoked
                                     && (read.found != null || read.loaded < Math.min(ending, expiry(session, read))))
-                            .forEach(read -> checkChange(session.get(0), change, read, verdict));
+                            .forEach(read -> checkChange(session, change, read, verdict));
                 }
             }
         }
@@ -91,15 +91,35 @@ record BrowserRules(History history, Exemptions exemptions) {
      * A change of the shared attribute can lose to any that was made out of contact, at any time since the login. And a session can
      * expire at a member that its renewals did not reach.
      */
-    private void checkChange(Visit login, Visit change, Visit read, Verdict verdict) {
+    private void checkChange(List<Visit> session, Visit change, Visit read, Verdict verdict) {
         Reason reason = change.purpose == Purpose.APPEND || expires(change)
-                ? sinceLogin(login, change, read, read.loaded)
+                ? sinceLogin(session.get(0), change, read, read.loaded)
                 : forMiss(change, read, read.loaded);
         verdict.judge(
-                read.found != null && read.found.contains(change.mark),
+                finds(read, change)
+                        || session.stream().anyMatch(rival -> mayReplace(rival, change) && finds(read, rival)),
                 Harm.STALE_READ,
                 reason,
                 () -> change + ". Then " + read);
+    }
+
+    private static boolean finds(Visit read, Visit change) {
+        return read.found != null && read.found.contains(change.mark);
+    }
+
+    /** Of two parallel changes of one attribute, a lenient member neither refuses the later nor reports that its own has lost. */
+    private static boolean mayReplace(Visit rival, Visit change) {
+        return rival.purpose == Purpose.APPEND
+                && change.purpose == Purpose.APPEND
+                && (isLenient(rival) || isLenient(change))
+                && rival.invoked <= change.confirmed
+                && change.flushing <= rival.confirmed
+                && !finds(rival, change)
+                && !finds(change, rival);
+    }
+
+    private static boolean isLenient(Visit visit) {
+        return visit.life.options.isLenientSessions();
     }
 
     private @Nullable Reason sinceLogin(Visit login, Visit write, Visit request, double time) {

@@ -15,7 +15,7 @@ public enum Checker {
     READ_YOUR_WRITES,
     /** In the session store, no request finds a session that has ended, or gives it a new id. */
     LOGOUT,
-    /** In the session store, a confirmed change lasts despite parallel requests and for as long as requests renew its session, and no flush is refused without a rival. */
+    /** In the session store, a confirmed change lasts despite parallel requests and for as long as requests renew its session, and no flush is refused without a rival. With {@code lenient-sessions}, a parallel change of the same attribute may replace it, and is never refused. */
     PARALLEL_CHANGES,
     /** A member that becomes ready has the sessions of every seed node that it could reach, or that its settings make it wait for. */
     JOIN,
@@ -41,6 +41,12 @@ public enum Checker {
     BUS_ORDER,
     /** A member that pauses for less than the sender's {@code pause-timeout} gets every publication. */
     PAUSED_DELIVERY,
+    /** With {@code operation-timeout}, no map or counter operation fails while one member is paused or cut off for up to 30 s, or members are slow. */
+    WAITING_OPERATIONS,
+    /** With {@code keep-messages}, no publication is lost in such a hiccup. */
+    WAITING_MESSAGES,
+    /** Waiting never delays a holder's write until the lock or the singleton has its next holder. */
+    FORMER_HOLDER,
     /** {@code nodeLeft} follows a leave or a kill at once, and any end within a bound. For a running member, it waits for {@code node-left-delay}. */
     NODE_LEFT,
     /** An entry is there until it expires or its map is cleared, and is gone afterwards. */
@@ -128,6 +134,9 @@ public enum Checker {
             case EVENT_BUS -> BusRules.check(history, exemptions);
             case BUS_ORDER -> BusRules.checkOrder(history, exemptions);
             case PAUSED_DELIVERY -> PauseRules.check(history, exemptions);
+            case WAITING_OPERATIONS -> new HiccupRules(history, exemptions).checkOperations();
+            case WAITING_MESSAGES -> new HiccupRules(history, exemptions).checkMessages();
+            case FORMER_HOLDER -> HolderRules.check(history, exemptions);
             case NODE_LEFT -> RosterRules.check(history, exemptions);
             case EXPIRY -> ExpiryRules.check(history, exemptions);
             case LIMITS -> LimitRules.check(history);

@@ -40,6 +40,8 @@ public final class Exemptions {
         RESUMED,
         /** The member was not connected to a majority of the voters. */
         NO_MAJORITY,
+        /** The member held a lock or ran a singleton, or had just lost one, so its operations must not outlast its lease. */
+        HELD_LOCK,
         /** The leader was slow or partly cut off, which need not cause an election. */
         LEADER_IMPAIRED,
         /** Voters crashed before other members could take their places. */

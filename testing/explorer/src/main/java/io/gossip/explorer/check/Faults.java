@@ -45,6 +45,7 @@ final class Faults {
             Action.STALL_NODE,
             Action.STALL_APPLICATION,
             Action.DELAY,
+            Action.STARVE,
             Action.BLOCK_GOSSIP,
             Action.DROP_CONNECTION);
 
@@ -186,7 +187,8 @@ final class Faults {
         return hitsData(fault) && !SILENCING.contains(action) && action != Action.BLOCK_GOSSIP;
     }
 
-    private static double repaired(Disturbance fault) {
+    /** {@return when the aftermath of a fault ends} */
+    static double repaired(Disturbance fault) {
         double backoff = WITHOUT_BACKOFF.contains(fault.step().action()) ? 0 : fault.to() - fault.from();
         return fault.to() + Math.min(SETTLE_MILLIS, RECONNECT_MILLIS + backoff);
     }

@@ -4,6 +4,8 @@ package io.gossip.explorer.check;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
+import java.util.HashMap;
+import java.util.Map;
 
 /** The rules that say when operations must end, and when they must succeed. */
 final class ProgressRules {
@@ -17,13 +19,19 @@ final class ProgressRules {
 
     static Verdict checkLatency(History history, Exemptions exemptions) {
         Verdict verdict = new Verdict();
+        Map<Life, Double> served = new HashMap<>();
+        history.operations.stream()
+                .filter(operation ->
+                        operation.kind.isConsistent() && operation.kind.isOnMapOrCounter() && operation.hasSucceeded())
+                .forEach(operation -> served.merge(operation.life, operation.returned, Math::min));
         for (Operation operation : history.operations) {
             double end = Math.min(history.ended, Math.min(operation.returned, operation.life.leaving));
-            double start = Math.min(end, timedFrom(operation));
+            double start = Math.min(end, timedFrom(operation, served));
+            long limit = limitMillis(operation);
             verdict.judge(
-                    end - start <= OPERATION_MILLIS,
+                    end - start <= limit,
                     Harm.DELAY,
-                    exemptions.progress.forDelay(operation.life, start, end, OPERATION_MILLIS),
+                    exemptions.progress.forDelay(operation.life, start, end, limit),
                     operation::toString);
         }
         for (Life life : history.lives) {
@@ -40,14 +48,29 @@ final class ProgressRules {
         return verdict;
     }
 
-    /** With {@code bootstrap-wait}, a consistent map or counter waits for the member's first group, for at most that time. */
-    private static double timedFrom(Operation operation) {
+    private static long limitMillis(Operation operation) {
+        return OPERATION_MILLIS
+                + (operation.kind.isOnMapOrCounter()
+                        ? operation.life.options.getOperationTimeout().toMillis()
+                        : 0);
+    }
+
+    /**
+     * With {@code bootstrap-wait}, a consistent map or counter waits for the member's first group, for at most that time. With
+     * {@code operation-timeout}, it also waits for the first leader.
+     *
+     * @param served when a leader first served each member
+     */
+    private static double timedFrom(Operation operation, Map<Life, Double> served) {
         Life life = operation.life;
         long waitMillis = life.options.getBootstrapWait().toMillis();
         if (waitMillis == 0 || !operation.kind.isConsistent() || operation.kind == Operation.Kind.LOCK) {
             return operation.invoked;
         }
         double joined = life.groups.isEmpty() ? History.NEVER : life.groups.firstKey();
+        if (!life.options.getOperationTimeout().isZero()) {
+            joined = served.getOrDefault(life, History.NEVER);
+        }
         return Math.max(operation.invoked, Math.min(joined, life.ready + waitMillis));
     }
 

@@ -14,6 +14,9 @@ public final class Disturbance {
     /** For a dropped connection: whether it carried the event bus. */
     public boolean isBusConnection;
 
+    /** For a pause: whether it is one of the many of a starved member. */
+    public boolean isPartOfStarvation;
+
     /** @param addresses those of the hosts of the members that the step names, or of both ends of a connection; none for a disk */
     public Disturbance(Step step, Set<String> addresses, double from) {
         this.step = step;

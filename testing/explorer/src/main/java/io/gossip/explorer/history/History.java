@@ -91,6 +91,9 @@ public final class History {
     /** For an acknowledged write to a session, the processes that ended while no other had it. */
     public final Map<Operation, List<Life>> lastCopies = new HashMap<>();
 
+    /** For each value that a client wrote to a consistent map, when its member first sent it in the last Raft session that it tried. */
+    public final Map<String, Double> submissions = new HashMap<>();
+
     /** The members' addresses that are literal seed nodes. */
     public final List<String> seedAddresses = new ArrayList<>();
 

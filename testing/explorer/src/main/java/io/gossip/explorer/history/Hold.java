@@ -13,6 +13,12 @@ public final class Hold {
     /** When it released the lock, was told of the loss, or had its singleton stopped. */
     public double released = History.NEVER;
 
+    /** When its work ended. The holder of a lost lock works on until it calls {@code release()}. */
+    public double finished = History.NEVER;
+
+    /** Whether it was told of a loss, or had its singleton stopped. */
+    public boolean wasRevoked;
+
     /** When the {@code stop()} of its singleton began. */
     public double stopping = History.NEVER;
 

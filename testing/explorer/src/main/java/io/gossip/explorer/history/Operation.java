@@ -30,6 +30,10 @@ public final class Operation {
             return this == SESSION_PUT || this == SESSION_GET || this == SESSION_REMOVE;
         }
 
+        public boolean isOnMapOrCounter() {
+            return this != KEYED_REQUEST && this != LOCK;
+        }
+
         /** {@return whether it goes through the Raft group} */
         public boolean isConsistent() {
             return !isOnSession() && this != KEYED_REQUEST;
@@ -50,6 +54,10 @@ public final class Operation {
     public @Nullable String owner;
 
     public final double invoked;
+
+    /** When the application made the call. That is after the invocation if it was frozen. */
+    public double begun = History.NEVER;
+
     public double returned = History.NEVER;
     public @Nullable String result;
     public @Nullable String failure;

@@ -178,8 +178,9 @@ final class Application {
         public Future<?> stop() {
             Hold held = Objects.requireNonNull(hold);
             held.stopping = clock.getAsDouble();
+            held.wasRevoked = true;
             Future<Void> work = stopsSlowly ? vertx.timer(STOP_MILLIS) : Future.succeededFuture();
-            return work.onComplete(done -> release(held));
+            return work.onComplete(done -> finish(held));
         }
     }
 
@@ -188,6 +189,11 @@ final class Application {
         history.holds.add(hold);
         group().onSuccess(group -> hold.group = group);
         return hold;
+    }
+
+    private void finish(Hold hold) {
+        release(hold);
+        hold.finished = clock.getAsDouble();
     }
 
     private void release(Hold hold) {
@@ -206,6 +212,7 @@ final class Application {
         history.operations.add(operation);
         pending++;
         return member.call(vertx -> {
+                    operation.begun = clock.getAsDouble();
                     Future<@Nullable String> before = kind.isConsistent() ? group() : Future.succeededFuture();
                     return perform(vertx, operation).andThen(result -> {
                         if (kind.isConsistent() && result.succeeded()) {
@@ -271,10 +278,13 @@ final class Application {
         return data().lock(name, LOCK_TIMEOUT)
                 .map(lock -> {
                     Hold hold = beginHold(name, lock.token());
-                    lock.lost().onSuccess(lost -> release(hold));
+                    lock.lost().onSuccess(lost -> {
+                        hold.wasRevoked = true;
+                        release(hold);
+                    });
                     long millis = random.nextInt(8) == 0 ? LONG_HOLD_MILLIS : random.nextLong(1, SHORT_HOLD_MILLIS);
                     vertx.setTimer(millis, timer -> {
-                        release(hold);
+                        finish(hold);
                         lock.release();
                     });
                     return "token " + lock.token();

@@ -190,7 +190,7 @@ final class Cluster {
         });
         member.ended().onSuccess(ended -> {
             running.remove(number);
-            endFaults(number, action -> action.freezes() && action != Action.SUSPEND);
+            endFaults(number, action -> action == Action.STARVE || (action.freezes() && action != Action.SUSPEND));
             if (life.ending == Ending.NONE && history.ended == History.NEVER) { // the end of the simulation is no event
                 life.end(now(), life.ready == History.NEVER ? Ending.FAILED : Ending.STOPPED);
             }

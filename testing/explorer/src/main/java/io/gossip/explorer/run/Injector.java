@@ -78,7 +78,7 @@ final class Injector {
         Action action = step.action();
         boolean isAutoscaling = Scenario.isWorker(step.target()) && !action.isFault();
         if ((!history.isOrdinary || isAutoscaling || platform.admits(action))
-                && apply(Roles.resolve(step, cluster, history))) {
+                && applyAll(Roles.expand(step, cluster, history))) {
             if (action.isFault() || action.isStop() || action.isCrash()) {
                 clients.rush();
             }
@@ -86,6 +86,14 @@ final class Injector {
         } else if (step.action() != Action.AWAIT_END && step.action() != Action.AWAIT_READY) {
             simulation.timeline().note("skip " + step + ", which does not apply");
         }
+    }
+
+    private boolean applyAll(List<Step> steps) {
+        boolean hasEffect = false;
+        for (Step step : steps) {
+            hasEffect |= apply(step);
+        }
+        return hasEffect;
     }
 
     private boolean apply(Step step) {
@@ -129,6 +137,7 @@ final class Injector {
             case PAUSE -> ifPresent(member, running -> last(step, running.pause()));
             case STALL_APPLICATION -> ifPresent(member, running -> last(step, running.stallApplication()));
             case STALL_NODE -> ifPresent(member, running -> last(step, running.stallNode()));
+            case STARVE -> ifPresent(member, running -> Starvation.begin(simulation, cluster, history, running, step));
             case SUSPEND -> last(step, host.get().suspend());
             case ISOLATE -> last(step, network.partition(List.of(host.get())));
             case ISOLATE_PAIR ->

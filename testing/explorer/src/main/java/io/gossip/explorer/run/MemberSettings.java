@@ -43,6 +43,8 @@ final class MemberSettings {
                 case DISKS -> member == 0 ? options : options.setConsistentDataDir("/data");
                 case NEW_DEFAULTS -> options.setDefaults("0.6");
                 case MIXED_DEFAULTS -> start % 2 == 0 ? options : options.setDefaults("0.6");
+                case PATIENT_DEFAULTS -> options.setDefaults("0.7");
+                case MIXED_PATIENCE -> options.setDefaults(start % 2 == 0 ? "0.6" : "0.7");
                 case SHORT_TOMBSTONES -> options.setTombstoneGraceMillis(SHORT_TOMBSTONE_MILLIS);
                 case OLD -> options.setMaxMembers(Past.MAX_MEMBERS);
                 case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);

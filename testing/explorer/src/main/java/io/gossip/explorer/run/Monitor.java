@@ -4,8 +4,10 @@ package io.gossip.explorer.run;
 import io.gossip.common.internal.lifecycle.Draining;
 import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
+import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.explorer.check.Findings;
@@ -25,10 +27,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the {@linkplain io.gossip.explorer.invariant invariants} to the processes of a run. It runs none of their tasks, and does not change the run. */
 final class Monitor {
+    /** A value of {@link Clients}, after the tag of its type. */
+    private static final Pattern CLIENT_VALUE = Pattern.compile("s(v[0-9]+)");
+
     private final Cluster cluster;
     private final History history;
     private final Findings findings;
@@ -41,6 +48,7 @@ final class Monitor {
     private final Map<String, GroupInvariants> groups = new HashMap<>();
     private final Map<String, RaftWatch> watches = new HashMap<>();
     private final Map<Life, LifeCycleInvariants> lifeCycles = new HashMap<>();
+    private final Map<String, Long> sessionsByValue = new HashMap<>();
 
     Monitor(Scenario scenario, Cluster cluster, History history, Findings findings) {
         this.cluster = cluster;
@@ -120,6 +128,17 @@ final class Monitor {
     /** Notes that a process does what one that has left must not. */
     void acts(Application application, String what) {
         lifeCycle(application).acts(application.replica().hasLeft(), what);
+    }
+
+    /** Notes an attempt of a request at its sender. */
+    void submitted(ClientRequest request) {
+        if (request.command() instanceof Put put && put.value() != null) {
+            Matcher value = CLIENT_VALUE.matcher(put.value());
+            if (value.matches()
+                    && !Objects.equals(sessionsByValue.put(value.group(1), request.session()), request.session())) {
+                history.submissions.put(value.group(1), now());
+            }
+        }
     }
 
     double now() {

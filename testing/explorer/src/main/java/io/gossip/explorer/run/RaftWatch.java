@@ -184,6 +184,8 @@ final class RaftWatch implements RaftTap.Listener {
         monitor.bootstrap().sent(name, majority, message);
         if (message instanceof ConsistentDataMessage.Raft raft) {
             sent(target, raft.message(), current);
+        } else if (message instanceof ConsistentDataMessage.Call call) {
+            monitor.submitted(call.request());
         } else if (message instanceof ConsistentDataMessage.LockGranted granted && current != null) {
             monitor.acts(application, "granted a lock");
             Objects.requireNonNull(invariants)

@@ -34,6 +34,7 @@ public enum Action {
     SUSPEND(Shape.FAULT),
     STALL_APPLICATION(Shape.FAULT),
     STALL_NODE(Shape.FAULT),
+    STARVE(Shape.FAULT_AMOUNT),
     ISOLATE(Shape.FAULT),
     ISOLATE_PAIR(Shape.FAULT_AMOUNT),
     SPLIT(Shape.FAULT),

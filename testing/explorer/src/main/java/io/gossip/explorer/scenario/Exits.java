@@ -15,7 +15,7 @@ final class Exits {
     static Scenario addTo(Scenario scenario) {
         SplittableRandom random =
                 new SplittableRandom(scenario.randomSeed()).split().split();
-        if (!scenario.has(Trait.NEW_DEFAULTS) || random.nextBoolean()) {
+        if (!(scenario.has(Trait.NEW_DEFAULTS) || scenario.has(Trait.PATIENT_DEFAULTS)) || random.nextBoolean()) {
             return scenario;
         }
         List<Step> steps = new ArrayList<>();

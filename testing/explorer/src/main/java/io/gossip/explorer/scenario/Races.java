@@ -39,7 +39,7 @@ final class Races {
     }
 
     /** {@return a place for further steps} It never separates a fault or a checkpoint from the step that it is aimed at. */
-    private static int afterAnySleep(List<Step> steps, SplittableRandom random) {
+    static int afterAnySleep(List<Step> steps, SplittableRandom random) {
         int[] sleeps = IntStream.range(0, steps.size())
                 .filter(index -> steps.get(index).action() == Action.SLEEP)
                 .toArray();

@@ -34,7 +34,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     public static Scenario of(long randomSeed) {
         RandomScenario generator =
                 randomSeed % 2 == 0 ? new OrdinaryScenario(randomSeed) : new HarshScenario(randomSeed);
-        return Autoscaler.addTo(Exits.addTo(Races.addTo(generator.generate())));
+        return Hiccups.addTo(Autoscaler.addTo(Exits.addTo(Races.addTo(generator.generate()))));
     }
 
     abstract Scenario generate();
@@ -59,8 +59,12 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
             scenario = scenario.with(Trait.OLD);
         }
         int turn = Math.floorMod(scenario.randomSeed(), 14); // a period that meets all the other kinds of seed
-        if (turn < 9) {
+        if (turn < 4) {
+            scenario = scenario.with(Trait.PATIENT_DEFAULTS);
+        } else if (turn < 9) {
             scenario = scenario.with(turn < 7 ? Trait.NEW_DEFAULTS : Trait.MIXED_DEFAULTS);
+        } else if (turn < 11) {
+            scenario = scenario.with(Trait.MIXED_PATIENCE);
         }
         if (!oneIn(3)) {
             sometimes(20, Trait.SECRET);
@@ -85,6 +89,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     List<Action> possibleFaults() {
         return Stream.of(Action.values())
                 .filter(action -> action.isFault()
+                        && action != Action.STARVE // Hiccups adds it
                         && !action.targetsDisk()
                         && (!action.targetsName() || scenario.seeds().names() > 0))
                 .toList();

@@ -38,6 +38,12 @@ public record Scenario(
     /** As the first member of a step: the one that crashed last. */
     public static final int CRASHED = 1_004;
 
+    /** As the first member of a step: one that holds no lock and does not run the singleton. */
+    public static final int BYSTANDER = 1_005;
+
+    /** As the first member of a step: each one that runs. In an ordinary scenario, this counts as one fault. */
+    public static final int EVERYONE = 1_006;
+
     /** The longest fault of an ordinary scenario. */
     static final long MAX_ORDINARY_FAULT_MILLIS = 100_000;
 
@@ -256,6 +262,11 @@ public record Scenario(
     /** Blocks only the event loop of the node. */
     public Scenario stallNode(int member, long millis) {
         return then(Action.STALL_NODE, member, 0, millis);
+    }
+
+    /** Throttles the CPU of a process: it runs for 20 to 100 ms between pauses of random length. */
+    public Scenario starve(int member, long longestPauseMillis, long millis) {
+        return then(Action.STARVE, member, longestPauseMillis, millis);
     }
 
     /** Partitions one member from all others. */

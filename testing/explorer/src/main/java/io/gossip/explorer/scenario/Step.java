@@ -20,7 +20,11 @@ public record Step(Action action, int target, long amount, long millis) {
             Scenario.SINGLETON,
             "SINGLETON",
             Scenario.CRASHED,
-            "CRASHED");
+            "CRASHED",
+            Scenario.BYSTANDER,
+            "BYSTANDER",
+            Scenario.EVERYONE,
+            "EVERYONE");
 
     public Step {
         if (target < 0 || millis < 0) {

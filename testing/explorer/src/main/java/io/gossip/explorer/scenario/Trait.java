@@ -41,6 +41,10 @@ public enum Trait {
     NEW_DEFAULTS,
     /** Every second process that starts has them, as during a rolling update or its rollback. */
     MIXED_DEFAULTS,
+    /** Members have {@code defaults=0.7}, with which operations and messages wait during a hiccup. */
+    PATIENT_DEFAULTS,
+    /** Every second process that starts has them, and the others have {@code defaults=0.6}. */
+    MIXED_PATIENCE,
     /** {@code tombstone-grace-period} is so short that many faults outlast it, and make members fetch each other's keys again. */
     SHORT_TOMBSTONES,
     /** {@code quorum-recovery=available}, which may lose data. */

@@ -83,6 +83,90 @@ class WorkloadRulesTest {
         assertBreaks(Checker.LOGOUT, () -> visit(Purpose.READ, hasHealed ? two : one, hasHealed ? 300 : 130, "v1"));
     }
 
+    /** Hits the first member, which has {@code defaults=0.7} like the second, from 100 s to 120 s. */
+    private void hiccup(Action action) {
+        history.lives.forEach(life -> life.options.setDefaults("0.7"));
+        history.disturbances.add(new Disturbance(new Step(action, 1, 200, 20_000), Set.of(one.address), 100_000));
+    }
+
+    private Operation write(int fromSeconds, int toSeconds) {
+        Operation write = new Operation(Operation.Kind.MAP_PUT, one, "key", "v1", fromSeconds * 1_000.0);
+        write.begun = write.invoked;
+        write.returned = toSeconds * 1_000.0;
+        history.operations.add(write);
+        return write;
+    }
+
+    private Hold lostHold() {
+        Hold hold = new Hold("lock", one, 1, 99_000);
+        hold.wasRevoked = true;
+        hold.released = 104_000;
+        hold.finished = 109_000;
+        history.holds.add(hold);
+        return hold;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSE", "ISOLATE", "STARVE", "DELAY"})
+    void aHiccupFailsOnlyTheOperationsOfAHolder(Action action) {
+        hiccup(action);
+        Hold hold = lostHold();
+        write(110, 115).failure = "timed out";
+        assertBreaks(Checker.WAITING_OPERATIONS, () -> hold.wasRevoked = false);
+    }
+
+    @Test
+    void twoOutagesAreMoreThanAHiccup() {
+        hiccup(Action.ISOLATE);
+        hiccup(Action.PAUSE);
+        write(110, 115).failure = "timed out";
+        assertBreaks(Checker.WAITING_OPERATIONS, () -> history.disturbances.remove(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOperationWaitsOnlyWithItsSettingAndWithinIt(boolean hasSetting) {
+        hiccup(Action.ISOLATE);
+        write(1, 2);
+        Operation write = write(100, 160);
+        assertBreaks(
+                Checker.LATENCY, hasSetting ? () -> write.returned = 176_000 : () -> one.options.setDefaults("0.6"));
+    }
+
+    @Test
+    void aHiccupLosesNoPublicationOfAMemberThatKeepsMessages() {
+        hiccup(Action.ISOLATE);
+        two.options.setKeepMessages(false);
+        Subscription consumer = new Subscription(one, "news");
+        consumer.registered = 0;
+        history.subscriptions.add(consumer);
+        history.messages.add(new BusMessage(Mode.PUBLISH, two, "news", 110_000));
+        assertBreaks(Checker.WAITING_MESSAGES, () -> two.options.setKeepMessages(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {101, 108})
+    void aFormerHoldersWriteMayReturnLateButNotBeSubmittedLate(int seconds) {
+        hiccup(Action.ISOLATE);
+        lostHold();
+        history.holds.add(new Hold("lock", two, 2, 105_000));
+        history.submissions.put("v1", write(seconds, 121).begun + 5_000);
+        assertBreaks(Checker.FORMER_HOLDER, () -> history.submissions.put("v1", 120_000.0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAParallelChangeAtALenientMemberReplacesAConfirmedOne(boolean staysLenient) {
+        two.options.setDefaults("0.7");
+        visit(Purpose.LOG_IN, one, 51);
+        Visit first = visit(Purpose.APPEND, one, 52, "v51");
+        first.confirmed = visit(Purpose.APPEND, two, 53, "v51").flushing;
+        Visit read = visit(Purpose.READ, one, 54, "v51", "v53");
+        assertBreaks(
+                Checker.PARALLEL_CHANGES,
+                staysLenient ? () -> read.found = Set.of("v53") : () -> two.options.setDefaults("0.6"));
+    }
+
     private void tellTwoAboutOne(int seconds, boolean isAdded) {
         one.vertxId = "one";
         two.options.setDefaults("0.6");

@@ -26,7 +26,11 @@ class ScenarioTest {
             "SINGLETON",
             Scenario.SINGLETON,
             "CRASHED",
-            Scenario.CRASHED);
+            Scenario.CRASHED,
+            "BYSTANDER",
+            Scenario.BYSTANDER,
+            "EVERYONE",
+            Scenario.EVERYONE);
 
     private static Set<Action> actions(Scenario scenario) {
         return scenario.steps().stream().map(Step::action).collect(Collectors.toSet());

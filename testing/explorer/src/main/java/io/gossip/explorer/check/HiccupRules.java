@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.BusMessage;
+import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.history.Subscription;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The promise that a {@link Hiccup} delays an application and does not fail it. It covers failures that {@link ProgressRules} and
+ * {@link BusRules} excuse. That nothing is applied or delivered twice is left to the rules that hold for all members.
+ */
+record HiccupRules(History history, Exemptions exemptions) {
+    Verdict checkOperations() {
+        Verdict verdict = new Verdict();
+        for (Operation operation : history.operations) {
+            if (!waits(operation.life)
+                    || !operation.kind.isOnMapOrCounter()
+                    || operation.returned >= operation.life.leaving) {
+                continue;
+            }
+            Hiccup hiccup = Hiccup.during(history, operation.invoked, operation.returned);
+            if (hiccup != null && (hiccup.isSlowness() || hiccup.hits(operation.life))) {
+                verdict.judge(
+                        operation.hasSucceeded(),
+                        Harm.FAILURE,
+                        operation.kind.isConsistent() ? forFailure(operation, hiccup) : null,
+                        () -> operation + ", although the only fault was a hiccup from "
+                                + History.format(hiccup.from()));
+            }
+        }
+        return verdict;
+    }
+
+    private static boolean waits(Life life) {
+        return !life.options.getOperationTimeout().isZero();
+    }
+
+    private @Nullable Reason forFailure(Operation operation, Hiccup hiccup) {
+        Life life = operation.life;
+        double from = Math.min(operation.invoked, hiccup.from());
+        double to = operation.returned;
+        if (exemptions.groups.hasRivals(from) || exemptions.groups.hasRivals(to)) {
+            return Reason.RIVALS;
+        }
+        Group group = life.groupAt(to);
+        if (group == null || !group.equals(life.groupAt(operation.invoked)) || !hasAllVoters(group, from, to)) {
+            return Reason.MEMBERS_CHANGED;
+        }
+        if (hiccup.isSlowness() && !group.votersAt(to).all().stream().allMatch(HiccupRules::waits)) {
+            return Reason.LEADER_IMPAIRED; // elections adapt only at voters with the setting
+        }
+        return Reason.HELD_LOCK.when(history.holds.stream()
+                .anyMatch(hold -> hold.life.equals(life)
+                        && hold.from <= to
+                        && hold.finished >= (hold.wasRevoked ? from : operation.invoked)));
+    }
+
+    /** A voter that is missing is a second fault. */
+    private boolean hasAllVoters(Group group, double from, double to) {
+        return group.votersDuring(from, to).stream()
+                .flatMap(voters -> voters.all().stream())
+                .allMatch(voter -> group.has(voter, to) && !voter.isOutdated && !history.isHealing(voter, from, to));
+    }
+
+    Verdict checkMessages() {
+        Verdict verdict = new Verdict();
+        for (BusMessage message : history.messages) {
+            Hiccup hiccup = message.mode == BusMessage.Mode.PUBLISH && message.life.options.isKeepMessages()
+                    ? Hiccup.during(history, message.sent, message.sent)
+                    : null;
+            if (hiccup != null) {
+                history.subscriptions.stream()
+                        .filter(consumer -> isOwed(message, consumer, hiccup))
+                        .forEach(consumer -> verdict.check(
+                                message.receivers.contains(consumer),
+                                () -> message + ", but not " + consumer + ", although the only fault was a hiccup from "
+                                        + History.format(hiccup.from())));
+            }
+        }
+        return verdict;
+    }
+
+    /** The sender knew the consumer before the hiccup, both stayed until the link worked again, and no other fault hit it. */
+    private boolean isOwed(BusMessage message, Subscription consumer, Hiccup hiccup) {
+        Life sender = message.life;
+        double from = hiccup.from() - Faults.RECONNECT_MILLIS;
+        double to = hiccup.repaired() + Faults.RECONNECT_MILLIS;
+        return consumer.address.equals(message.address)
+                && !consumer.life.equals(sender)
+                && (hiccup.hits(sender) || hiccup.hits(consumer.life))
+                && sender.meeting(consumer.life) <= from
+                && consumer.registered <= hiccup.from()
+                && Math.min(consumer.cancelled, history.ended) > to
+                && Math.min(sender.leaving, consumer.life.leaving) > to
+                && !exemptions
+                        .faults()
+                        .isBroken(
+                                sender,
+                                consumer.life,
+                                from,
+                                to,
+                                fault -> !fault.isPartOfStarvation
+                                        && !hiccup.faults().contains(fault));
+    }
+}
