@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ final class Workload {
 
     private final ProcessCluster cluster;
     private final Random random;
+    private final IntPredicate takesLocks;
     private final ClientThreads clients = new ClientThreads();
     private final KeySequence entries = new KeySequence("entry-");
     private final KeySequence counters = new KeySequence("counter-");
@@ -49,6 +51,12 @@ final class Workload {
 
     /** Starts clients at all running members. */
     Workload(ProcessCluster cluster, long randomSeed) {
+        this(cluster, randomSeed, host -> true);
+    }
+
+    /** Does the same, but takes locks only at some hosts. */
+    Workload(ProcessCluster cluster, long randomSeed, IntPredicate takesLocks) {
+        this.takesLocks = takesLocks;
         this.cluster = cluster;
         this.random = new Random(randomSeed);
         cluster.running().forEach(this::add);
@@ -60,8 +68,10 @@ final class Workload {
                 member,
                 () -> perform(
                         member, random.nextBoolean() ? Operation.Kind.ADD : Operation.Kind.COUNT, counters.next(), 1));
-        startClient(member, () -> hold(member, SHORT_LOCK, random.nextInt(1, 100)));
-        startClient(member, () -> hold(member, LONG_LOCK, random.nextInt(6_000, 24_000)));
+        if (takesLocks.test(member.host())) {
+            startClient(member, () -> hold(member, SHORT_LOCK, random.nextInt(1, 100)));
+            startClient(member, () -> hold(member, LONG_LOCK, random.nextInt(6_000, 24_000)));
+        }
     }
 
     List<Operation> history() {
