@@ -10,6 +10,7 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Action;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class ProgressExemptions {
     /** A member that resumes holds its map operations this long for a peer that sends nothing. */
     private static final long CATCH_UP_MILLIS = 10_000;
+
+    /** Voters remember up to three false alarms, and forget one each minute. */
+    private static final long ADAPTATION_MILLIS = 180_000;
 
     private final History history;
     private final Faults faults;
@@ -56,7 +60,11 @@ final class ProgressExemptions {
             return frozen;
         }
         if (operation.kind.isConsistent()) {
-            return groups.forOutage(life, from - Faults.RECONNECT_MILLIS, to);
+            Reason outage = groups.forOutage(life, from - Faults.RECONNECT_MILLIS, to);
+            return outage != null
+                    ? outage
+                    : Reason.ADAPTED_ELECTION.when(
+                            operation.kind == Operation.Kind.LOCK && hasAdaptedElection(life.groupAt(to), from, to));
         }
         if (operation.kind.isOnSession()
                 && faults.hasResumed(life, faults.slowSince(life, from) - CATCH_UP_MILLIS, to)
@@ -76,6 +84,28 @@ final class ProgressExemptions {
                         && faults.areConnected(life, other, from, to)
                         && !joins.areStrangers(life, other, from));
         return Reason.CUT_OFF.when(!hasPeer && isCutOff(life, from, to));
+    }
+
+    private boolean hasAdaptedElection(@Nullable Group group, double from, double to) {
+        if (group == null
+                || group.votersAt(to).all().stream()
+                        .allMatch(voter -> voter.options.getOperationTimeout().isZero())) {
+            return false;
+        }
+        boolean lacksLeader = group.votersDuring(from, to).stream()
+                .anyMatch(voters ->
+                        voters.leader() == null || voters.leader().ended <= to || faults.isVictim(voters.leader(), to));
+        return lacksLeader
+                && history.disturbances.stream()
+                                .filter(fault -> fault.to() <= to
+                                        && fault.to() >= from - ADAPTATION_MILLIS
+                                        && Faults.hitsData(fault))
+                                .filter(fault -> group.votersDuring(fault.from(), fault.to()).stream()
+                                        .map(Group.Voters::leader)
+                                        .filter(Objects::nonNull)
+                                        .anyMatch(fault::hits))
+                                .count()
+                        >= 2;
     }
 
     /** {@return why a member that has been ready may fail readiness} A fault at a peer counts only once that peer is back with writes that it missed. */
