@@ -85,15 +85,15 @@ public final class DurableSpeed {
         }
     }
 
-    /** Each cluster has a network of its own, so that its traffic can be counted. This tree has the recommended defaults. */
+    /** Each cluster has a network of its own, so that its traffic can be counted. Each has its recommended defaults. */
     private static void compareWithRelease(String[] args) {
         try (Network ownHosts = Network.loopback();
                 Network otherHosts = Network.loopback();
                 Cluster<MemberDriver> cluster = new Cluster<>("benchmarks", "durable-release")) {
-            List<String> options = List.of("-cp", System.getProperty("java.class.path"), "-Dgossip.defaults=0.6");
+            List<String> options = List.of("-cp", System.getProperty("java.class.path"), "-Dgossip.defaults=0.7");
             IntFunction<MemberDriver> ownLauncher = DurableMember.launcher(cluster, ownHosts, 0, options, true);
-            IntFunction<MemberDriver> otherLauncher =
-                    DurableMember.launcher(cluster, otherHosts, DurableMember.MEMBERS, List.of("-cp", args[2]), true);
+            IntFunction<MemberDriver> otherLauncher = DurableMember.launcher(
+                    cluster, otherHosts, DurableMember.MEMBERS, List.of("-cp", args[2], "-Dgossip.defaults=0.6"), true);
             List<MemberDriver> ownMembers = DurableMember.start(cluster, ownLauncher);
             List<MemberDriver> otherMembers = DurableMember.start(cluster, otherLauncher);
             compare(
