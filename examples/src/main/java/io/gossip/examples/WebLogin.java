@@ -5,19 +5,24 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.cluster.GossipSessionStore;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.ShutdownHook;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.CSRFHandler;
 import io.vertx.ext.web.handler.SessionHandler;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A login that holds at every member. Start it with {@code 1} and {@code 2} in separate terminals. Log in at
- * {@code http://127.0.0.1:8081}, and log out at port 8082. It accepts every name, without a password.
+ * {@code http://127.0.0.1:8081}, and log out at port 8082. It accepts every name, after a delay that stands for a
+ * password check. A second click during that delay logs in too.
  */
 public final class WebLogin {
     private static final List<String> MEMBERS = List.of("1", "2");
+    private static final long PASSWORD_CHECK_MILLIS = 500;
     private static final String PAGE = """
             <!doctype html><title>Login</title>
             <h1></h1>
@@ -45,8 +50,10 @@ public final class WebLogin {
             System.err.println("usage: examples/run WebLogin 1|2");
             System.exit(2);
         }
-        GossipNodeOptions options =
-                GossipNodeOptions.ofProcess().setClusterId("web-login").setListenAddress("127.0.0.1:1000" + args[0]);
+        GossipNodeOptions options = GossipNodeOptions.ofProcess()
+                .setDefaults("0.7")
+                .setClusterId("web-login")
+                .setListenAddress("127.0.0.1:1000" + args[0]);
         MEMBERS.forEach(number -> options.addSeedNode("127.0.0.1:1000" + number));
         try {
             Vertx vertx = Vertx.builder()
@@ -56,7 +63,10 @@ public final class WebLogin {
             ShutdownHook.install(vertx);
             int port = 8080 + Integer.parseInt(args[0]);
             vertx.createHttpServer()
-                    .requestHandler(routes(vertx, "replace this with a secret that all members share"))
+                    .requestHandler(routes(
+                            vertx,
+                            "replace this with a secret that all members share",
+                            () -> vertx.timer(PASSWORD_CHECK_MILLIS)))
                     .listen(port, "127.0.0.1")
                     .await();
             System.out.println("Open http://127.0.0.1:" + port);
@@ -66,7 +76,7 @@ public final class WebLogin {
         }
     }
 
-    static Router routes(Vertx vertx, String csrfSecret) {
+    static Router routes(Vertx vertx, String csrfSecret, Supplier<Future<Void>> passwordCheck) {
         Router router = Router.router(vertx);
         SessionHandler sessions =
                 SessionHandler.create(GossipSessionStore.create(vertx)).setCookieHttpOnlyFlag(true);
@@ -75,11 +85,11 @@ public final class WebLogin {
 
         // A poll can still have the cookie from before a login. With status 401, it gets no new one.
         router.get("/user").handler(context -> {
-            String user = context.session().get("user");
+            User user = context.user();
             context.response()
                     .setStatusCode(user == null ? 401 : 200)
                     .putHeader("Content-Type", "text/plain; charset=utf-8")
-                    .end(user == null ? "Not logged in" : "Hello, " + user);
+                    .end(user == null ? "Not logged in" : "Hello, " + user.subject());
         });
 
         CSRFHandler csrf = CSRFHandler.create(vertx, csrfSecret);
@@ -91,8 +101,19 @@ public final class WebLogin {
                                 .end(PAGE.formatted(context.<String>get("X-XSRF-TOKEN"))))
                         .onFailure(context::fail));
         router.post("/login").handler(csrf).handler(context -> {
-            context.session().regenerateId().put("user", context.request().getFormAttribute("name"));
-            sessions.flush(context).onSuccess(stored -> context.redirect("/")).onFailure(context::fail);
+            String name = context.request().getFormAttribute("name");
+            if (name == null) {
+                context.response().setStatusCode(400).end("The form has no name");
+                return;
+            }
+            passwordCheck
+                    .get()
+                    .compose(accepted -> {
+                        context.session().regenerateId();
+                        return sessions.setUser(context, User.fromName(name)); // also flushes
+                    })
+                    .onSuccess(stored -> context.redirect("/"))
+                    .onFailure(context::fail);
         });
         router.post("/logout").handler(csrf).handler(context -> {
             context.session().destroy();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.net.CookieManager;
@@ -14,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,33 +28,43 @@ final class WebLoginIT {
             .build();
 
     @Test
-    void logsInAndOut() throws Exception {
-        GossipClusterManager manager =
-                new GossipClusterManager(new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
+    void logsInWithADoubleClickAndLogsOut() throws Exception {
+        AtomicInteger clicks = new AtomicInteger();
+        Promise<Void> bothArrived = Promise.promise();
+        GossipClusterManager manager = new GossipClusterManager(
+                new GossipNodeOptions().setDefaults("0.7").setListenAddress("127.0.0.1:0"));
         Vertx vertx =
                 Vertx.builder().withClusterManager(manager).buildClustered().await();
         try {
             HttpServer server = vertx.createHttpServer()
-                    .requestHandler(WebLogin.routes(vertx, "the secret of this test"))
+                    .requestHandler(WebLogin.routes(vertx, "the secret of this test", () -> {
+                        if (clicks.incrementAndGet() == 2) {
+                            bothArrived.complete();
+                        }
+                        return bothArrived.future();
+                    }))
                     .listen(0, "127.0.0.1")
                     .await();
             URI site = URI.create("http://127.0.0.1:" + server.actualPort() + "/");
 
-            String page = submit(get(site), site.resolve("login"));
+            HttpRequest.Builder login = form(get(site), site.resolve("login"));
+            var firstClick = browser.sendAsync(login.build(), HttpResponse.BodyHandlers.ofString());
+            assertThat(send(login)).contains("Log out");
+            assertThat(firstClick.get().body()).contains("Log out");
             assertThat(get(site.resolve("user"))).isEqualTo("Hello, ada");
-            assertThat(submit(page, site.resolve("logout"))).contains("Log in");
+            assertThat(send(form(get(site), site.resolve("logout")))).contains("Log in");
             assertThat(get(site.resolve("user"))).isEqualTo("Not logged in");
         } finally {
             vertx.close().await();
         }
     }
 
-    private String submit(String page, URI action) throws Exception {
+    private static HttpRequest.Builder form(String page, URI action) {
         String token = page.replaceFirst("(?s).*TOKEN. value=.([^>]*).>.*", "$1");
-        return send(HttpRequest.newBuilder(action)
+        return HttpRequest.newBuilder(action)
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(
-                        "name=ada&X-XSRF-TOKEN=" + URLEncoder.encode(token, StandardCharsets.UTF_8))));
+                        "name=ada&X-XSRF-TOKEN=" + URLEncoder.encode(token, StandardCharsets.UTF_8)));
     }
 
     private String get(URI uri) throws Exception {
