@@ -12,6 +12,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.sstore.SessionStore;
+import java.lang.reflect.Proxy;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -56,6 +58,8 @@ final class ScriptedBrowser {
     private final Map<Click, Page> pages = new HashMap<>();
     private SplittableRandom random = new SplittableRandom(0);
     private boolean isLastPaused;
+    private int pendingWrites;
+    private boolean hasOvertakenWrite;
 
     ScriptedBrowser(Shop shop, int port, int members) {
         this.shop = shop;
@@ -64,6 +68,26 @@ final class ScriptedBrowser {
         this.vertx = Objects.requireNonNull(shop.member(0).vertx());
         this.http = await(() -> Future.succeededFuture(vertx.createHttpClient()));
         this.sockets = await(() -> Future.succeededFuture(vertx.createWebSocketClient()));
+    }
+
+    /** {@return a view of the store that tells this browser which writes are under way} */
+    SessionStore watch(SessionStore store) {
+        return (SessionStore) Proxy.newProxyInstance(
+                SessionStore.class.getClassLoader(),
+                new Class<?>[] {SessionStore.class},
+                (proxy, method, arguments) -> {
+                    Object result = method.invoke(store, arguments);
+                    if (method.getName().equals("put") && result instanceof Future<?> write) {
+                        pendingWrites++;
+                        write.onComplete(done -> pendingWrites--);
+                    }
+                    return result;
+                });
+    }
+
+    /** {@return whether the last script looked at the session during a write, and saw something else after it} */
+    boolean hasOvertakenWrite() {
+        return hasOvertakenWrite;
     }
 
     Map<Observation, Object> play(BrowserScript script) {
@@ -88,6 +112,7 @@ final class ScriptedBrowser {
     private Map<Observation, Object> play(BrowserScript script, Runnable overlap) {
         cookies.clear();
         pages.clear();
+        hasOvertakenWrite = false;
         random = new SplittableRandom(script.seed()).split();
         Map<Observation, Object> seen = new LinkedHashMap<>();
         look();
@@ -111,9 +136,22 @@ final class ScriptedBrowser {
         return new JsonObject(await(() -> open(LOOK)).body());
     }
 
+    private JsonObject lookAfterWrites() {
+        boolean isEarly = pendingWrites > 0;
+        JsonObject first = look();
+        if (!isEarly) {
+            return first;
+        }
+        shop.sleep(LATE_MILLIS);
+        JsonObject second = look();
+        hasOvertakenWrite |= !second.equals(first);
+        return second;
+    }
+
     private void observe(Phase phase, List<Click> clicks, Map<Observation, Object> seen) {
-        look().forEach(field ->
-                seen.put(new Observation(phase, field.getKey()), Objects.requireNonNullElse(field.getValue(), "")));
+        lookAfterWrites()
+                .forEach(field -> seen.put(
+                        new Observation(phase, field.getKey()), Objects.requireNonNullElse(field.getValue(), "")));
         seen.put(
                 new Observation(phase, "statuses"),
                 clicks.stream()

@@ -10,6 +10,7 @@ import io.gossip.explorer.BrowserScript.Delivery;
 import io.gossip.explorer.ScriptedBrowser.Observation;
 import io.gossip.explorer.ScriptedBrowser.Phase;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.sstore.LocalSessionStore;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.util.ArrayList;
@@ -36,6 +37,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * what the former shows in some order of the overlapping requests, apart from the differences that the guide lists.
  *
  * <p>The local store shares one object between requests, so it is no model for safety. {@link LoginRacesTest} covers that.
+ *
+ * <p>{@code -Dgossip.script=SEED} repeats one script, with other network delays each time.
  */
 @Tag("slow")
 class SessionDifferentialTest {
@@ -54,8 +57,7 @@ class SessionDifferentialTest {
         PARALLEL_NEW_IDS,
         CONSISTENT_LOGINS,
         CHANGE_BESIDE_NEW_ID,
-        LOGOUT_BESIDE_NEW_ID,
-        CHANGE_BESIDE_REMOVAL
+        LOGOUT_BESIDE_NEW_ID
     }
 
     /** A script and what it has shown in the cluster. */
@@ -81,6 +83,11 @@ class SessionDifferentialTest {
             if (observation.phase() == Phase.BEFORE && row != Difference.UNSTORED_CHANGE) {
                 return false;
             }
+            if (observation.equals(new Observation(Phase.AFTER, "form"))) {
+                return false;
+            }
+            Set<String> basket = basket(Phase.OVERLAPPING);
+            boolean keepsBasket = basket.containsAll(basket(Phase.BEFORE));
             String subject = observation.subject();
             List<Click> writers = script.overlapping().stream()
                     .filter(click -> click.subject().equals(subject))
@@ -90,8 +97,12 @@ class SessionDifferentialTest {
             boolean areLogins = newIds == script.count(Action::isLogin)
                     && "".equals(seen.get(new Observation(Phase.BEFORE, "user")));
             return switch (row) {
-                case WITHIN_ONE_ATTRIBUTE -> isContended && subject.equals("basket");
-                case UNSTORED_CHANGE -> subject.equals("draft");
+                case WITHIN_ONE_ATTRIBUTE ->
+                    isContended
+                            && subject.equals("basket")
+                            && keepsBasket
+                            && basket.size() > basket(Phase.BEFORE).size();
+                case UNSTORED_CHANGE -> subject.equals("draft") && "".equals(seen.get(observation));
                 case EMBEDDED_TOKEN ->
                     isContended
                             && script.embedsToken()
@@ -102,16 +113,21 @@ class SessionDifferentialTest {
                             && writers.stream()
                                     .limit(writers.size() - 1)
                                     .anyMatch(click -> click.delivery() == Delivery.LATE);
-                case PARALLEL_NEW_IDS -> newIds > 1 && !areLogins;
-                case CONSISTENT_LOGINS -> newIds > 1 && kind == Shop.Kind.CONSISTENT;
-                case CHANGE_BESIDE_NEW_ID -> newIds > 0 && !writers.isEmpty();
+                case PARALLEL_NEW_IDS -> newIds > 1 && !areLogins && basket.isEmpty();
+                case CONSISTENT_LOGINS -> newIds > 1 && kind == Shop.Kind.CONSISTENT && basket.isEmpty();
+                case CHANGE_BESIDE_NEW_ID -> newIds > 0 && !writers.isEmpty() && keepsBasket;
                 case LOGOUT_BESIDE_NEW_ID ->
                     script.count(Action.LOGOUT::equals) > 0
+                            && keepsBasket
                             && script.overlapping().get(0).action().changesId()
                             && script.overlapping().get(0).delivery() == Delivery.LATE;
-                case CHANGE_BESIDE_REMOVAL ->
-                    isContended && writers.stream().anyMatch(click -> click.action() == Action.REMOVE);
             };
+        }
+
+        private Set<String> basket(Phase phase) {
+            return seen.get(new Observation(phase, "basket")) instanceof JsonObject items
+                    ? items.fieldNames()
+                    : Set.of();
         }
 
         /** {@return the shortest explanation that any order gives} */
@@ -142,15 +158,23 @@ class SessionDifferentialTest {
         Set<Object> results = new HashSet<>();
         Shop.run(kind, options -> options.setDefaults("0.7"), shop -> {
             serve(shop, 0, LOCAL_PORT, LocalSessionStore::create);
-            IntStream.range(0, 3)
-                    .forEach(i -> serve(shop, i, CLUSTER_PORT, vertx -> GossipSessionStore.create(vertx, shop.map)));
             ScriptedBrowser local = new ScriptedBrowser(shop, LOCAL_PORT, 1);
             ScriptedBrowser clustered = new ScriptedBrowser(shop, CLUSTER_PORT, 3);
+            IntStream.range(0, 3)
+                    .forEach(i -> serve(
+                            shop,
+                            i,
+                            CLUSTER_PORT,
+                            vertx -> clustered.watch(GossipSessionStore.create(vertx, shop.map))));
             new SplittableRandom(SEED)
                     .longs(SCRIPTS)
+                    .map(seed -> Long.getLong("gossip.script", seed))
                     .mapToObj(BrowserScript::of)
                     .forEach(script -> {
                         Trial trial = new Trial(script, kind, clustered.play(script));
+                        if (clustered.hasOvertakenWrite()) { // excuses nothing: the later look is compared
+                            counts.merge("REQUEST_BEFORE_WRITE", 1, Integer::sum);
+                        }
                         results.addAll(trial.seen().values());
                         trial.compareWith(local)
                                 .ifPresentOrElse(
@@ -163,7 +187,9 @@ class SessionDifferentialTest {
                 + unexplained.size());
 
         assertThat(unexplained).isEmpty();
-        assertThat(results).as("each kind of login, and an accepted form").contains("ada", "bob", "olga", 200);
+        if (Long.getLong("gossip.script") == null) {
+            assertThat(results).as("each kind of login, and an accepted form").contains("ada", "bob", "olga", 200);
+        }
     }
 
     private static String describe(Trial trial, Map<Observation, Object> local) {
