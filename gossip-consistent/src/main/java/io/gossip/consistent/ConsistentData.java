@@ -10,7 +10,6 @@ import io.gossip.common.internal.status.LockHealth;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.common.status.ConsistentDirectory;
-import io.gossip.consistent.internal.client.RaftGroupClient;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.node.Backups;
@@ -43,7 +42,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -359,12 +357,6 @@ public final class ConsistentData implements GroupPart {
     <R extends StateMachineResponse, T> Future<T> submitBriefly(
             StateMachineOperation<R> command, Function<R, T> reader) {
         return submit(command, reader, false);
-    }
-
-    /** {@return a test of whether the time of one brief operation has passed since now} It needs {@code operation-timeout}. */
-    BooleanSupplier briefDeadline() {
-        long startNanos = environment.nanoTime();
-        return () -> hasOperationTimeout && environment.nanoTime() - startNanos >= RaftGroupClient.TIMEOUT_NANOS;
     }
 
     private boolean mayCallerWait() {

@@ -17,7 +17,6 @@ import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A linearizable map in the Raft group. Keys and values are replicated in the text form. */
@@ -91,11 +90,6 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implement
     public Future<byte @Nullable []> removeBytes(String key) {
         return data.submitBriefly(new Put(Condition.ALWAYS, name, key, null, null, NO_EXPIRY), PutResult::previous)
                 .<byte @Nullable []>map(RaftMap::binary);
-    }
-
-    @Override
-    public BooleanSupplier deadline() {
-        return data.briefDeadline();
     }
 
     private static byte @Nullable [] binary(@Nullable String text) {

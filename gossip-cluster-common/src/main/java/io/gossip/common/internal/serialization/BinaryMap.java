@@ -2,7 +2,6 @@
 package io.gossip.common.internal.serialization;
 
 import io.vertx.core.Future;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,4 @@ public interface BinaryMap {
 
     /** Removes a value, and returns it. */
     Future<byte @Nullable []> removeBytes(String key);
-
-    /** {@return a test of whether an update that begins now has used up its time, and must start no further attempt} */
-    BooleanSupplier deadline();
 }

@@ -9,7 +9,6 @@ import io.gossip.common.internal.serialization.BinaryMap;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.util.Arrays;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,19 +37,14 @@ record ConsistentSessions(AsyncMap<?, ?> map, BinaryMap values, LongSupplier wal
 
     @Override
     public Future<@Nullable Row> update(String id, byte @Nullable [] likely, long ttlMillis, Edit edit) {
-        return attempt(writeForLookup(id), likely, ttlMillis, edit, MAX_ATTEMPTS, values.deadline());
+        return attempt(writeForLookup(id), likely, ttlMillis, edit, MAX_ATTEMPTS);
     }
 
     private Future<@Nullable Row> attempt(
-            String key,
-            byte @Nullable [] expected,
-            long ttlMillis,
-            Edit edit,
-            int attemptsLeft,
-            BooleanSupplier isLate) {
-        if (attemptsLeft == 0 || isLate.getAsBoolean()) {
+            String key, byte @Nullable [] expected, long ttlMillis, Edit edit, int attemptsLeft) {
+        if (attemptsLeft == 0) {
             return Future.failedFuture(new IllegalStateException("Cannot store the session: other requests changed it "
-                    + (MAX_ATTEMPTS - attemptsLeft) + " times meanwhile. Nothing was stored. Repeat the request"));
+                    + MAX_ATTEMPTS + " times meanwhile. Nothing was stored. Repeat the request"));
         }
         Row current = row(expected);
         byte[] value;
@@ -65,7 +59,7 @@ record ConsistentSessions(AsyncMap<?, ?> map, BinaryMap values, LongSupplier wal
         return values.compareAndExchange(key, expected, value, ttlMillis)
                 .<@Nullable Row>compose(found -> Arrays.equals(found, expected)
                         ? Future.<@Nullable Row>succeededFuture(row(value))
-                        : attempt(key, found, ttlMillis, edit, attemptsLeft - 1, isLate));
+                        : attempt(key, found, ttlMillis, edit, attemptsLeft - 1));
     }
 
     @Override

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * Sessions are in a consistent map only in ordinary scenarios, so they have no exemption there.
  */
 record BrowserRules(History history, Exemptions exemptions) {
-    /** With {@code operation-timeout}, an update in a consistent map competes with others for this long. */
-    private static final long UPDATE_MILLIS = 5_000;
-
     Verdict checkEnds() {
         Verdict verdict = new Verdict();
         for (List<Visit> session : sessions()) {
@@ -57,9 +54,7 @@ record BrowserRules(History history, Exemptions exemptions) {
                 if (change.refused != History.NEVER && (change.purpose != Purpose.APPEND || isLenient(change))) {
                     boolean isChange = change.purpose != Purpose.READ;
                     verdict.judge(
-                            isOutrun(change, session)
-                                    || (isChange
-                                            && (ending != History.NEVER || change.refused >= expiry(session, change))),
+                            isChange && (ending != History.NEVER || change.refused >= expiry(session, change)),
                             Harm.STALE_READ,
                             isChange && expires(change)
                                     ? sinceLogin(session.get(0), change, change, change.refused)
@@ -106,16 +101,6 @@ record BrowserRules(History history, Exemptions exemptions) {
                 Harm.STALE_READ,
                 reason,
                 () -> change + ". Then " + read);
-    }
-
-    private static boolean isOutrun(Visit flush, List<Visit> session) {
-        return flush.isConsistent
-                && !flush.life.options.getOperationTimeout().isZero()
-                && flush.refused - flush.flushing >= UPDATE_MILLIS
-                && session.stream()
-                        .anyMatch(rival -> !rival.equals(flush)
-                                && rival.flushing < flush.refused
-                                && rival.confirmed > flush.invoked);
     }
 
     private static boolean finds(Visit read, Visit change) {

@@ -167,17 +167,6 @@ class WorkloadRulesTest {
                 staysLenient ? () -> read.found = Set.of("v53") : () -> two.options.setDefaults("0.6"));
     }
 
-    @Test
-    void aRenewalInAConsistentMapGivesWayToRivalsOnlyAfterFiveSeconds() {
-        one.options.setDefaults("0.7");
-        Visit renewal = new Visit(Purpose.READ, one, 0, true, "v50", 50_000);
-        renewal.flushing = 50_000;
-        renewal.refused = 55_000;
-        history.visits.add(renewal);
-        visit(Purpose.READ, two, 51, "v1");
-        assertBreaks(Checker.PARALLEL_CHANGES, () -> renewal.refused = 54_000);
-    }
-
     private void tellTwoAboutOne(int seconds, boolean isAdded) {
         one.vertxId = "one";
         two.options.setDefaults("0.6");
