@@ -281,6 +281,20 @@ public final class LocalReplicaMapAccess {
         };
     }
 
+    /** Undoes a write of this member, also during an overload or a catch-up. That write was admitted, which bounds these removals. */
+    void undo(Supplier<VersionedMapEntry> removal) {
+        try {
+            NodeInternals.of(node).execute(() -> {
+                if (maps.isWritable()) {
+                    maps.wake();
+                    maps.replica().write(removal.get(), outcome -> {});
+                }
+            });
+        } catch (RejectedExecutionException closed) {
+            // The member has stopped, and can send nothing.
+        }
+    }
+
     /** Runs a reader on the node, after the writes that were called before. */
     <T extends @Nullable Object> Future<T> onNode(long bytes, Supplier<T> task) {
         Promise<T> result = callbacks.promise();

@@ -65,15 +65,13 @@ record LoginNotes(ReplicatedSessions table) {
                 .mapEmpty();
     }
 
-    /** Notes a provisional id, if every member reads that. The gossip fallback has too little space. */
+    /** Notes a provisional id, if every member reads that. */
     Future<?> addProvisional(String old, String id) {
         return add(
                 AFTER + id,
                 () -> withPredecessors(old),
                 LocalMapEntryStore.TOMBSTONE_MILLIS,
-                () -> ids(AFTER + old).size() < MAX_PREDECESSORS
-                        && !table.maps().fallback().isActive()
-                        && doAllEndSiblings());
+                () -> ids(AFTER + old).size() < MAX_PREDECESSORS && doAllEndSiblings());
     }
 
     boolean isProvisional(String id) {
@@ -131,11 +129,15 @@ record LoginNotes(ReplicatedSessions table) {
         });
     }
 
-    /** A member that is out of contact counts, because it may serve the logout. Called on the node. */
+    /**
+     * A member that is out of contact counts, because it may serve the logout. The gossip fallback can miss one of two additions
+     * to a note, and has little space. Called on the node.
+     */
     private boolean doAllEndSiblings() {
-        return table.maps().others().stream()
-                .filter(member -> member.isPresent() || member.intendsToStay())
-                .allMatch(GossipedReplicationPeerInfo::endsSiblings);
+        return !table.maps().fallback().isActive()
+                && table.maps().others().stream()
+                        .filter(member -> member.isPresent() || member.intendsToStay())
+                        .allMatch(GossipedReplicationPeerInfo::endsSiblings);
     }
 
     Set<String> loginsFrom(String old) {

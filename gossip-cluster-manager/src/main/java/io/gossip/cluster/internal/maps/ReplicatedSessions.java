@@ -85,6 +85,8 @@ record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicat
 
     @Override
     public Future<Void> revoke(String id) {
+        // An ordinary write reports the outcome, but may be refused, and nobody would repeat it.
+        access.undo(() -> removal(key(id), DELETED));
         return end(key(id)).onSuccess(ended -> notes().withdraw(id));
     }
 
