@@ -189,7 +189,8 @@ final class SimulatedWorkload {
 
     private CompletableFuture<?> list(Machine machine, String map, MapChecker checker) {
         long beginNanos = world.nanoTime();
-        return track(machine, machine.member.entries(map, false, false), entries -> checker.listed(beginNanos, entries));
+        return track(
+                machine, machine.member.entries(map, false, false), entries -> checker.listed(beginNanos, entries));
     }
 
     private long anyLockTimeout() {
