@@ -3,6 +3,8 @@ package io.gossip.benchmarks.clustermanager;
 
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -42,7 +44,7 @@ public final class HiccupMember {
     // These are confined to the context.
     private final Map<Integer, Map<String, Long>> figures = new HashMap<>();
     private final Set<String> received = new HashSet<>();
-    private long timer;
+    private TimerHandle timer = TimerHandle.NONE;
 
     private HiccupMember(Vertx vertx, ClusterManager manager, int self) {
         this.vertx = vertx;
@@ -84,8 +86,10 @@ public final class HiccupMember {
         int trial = command.getInteger("amount", 0);
         String name = command.getString("command");
         switch (name) {
-            case "start" -> context.runOnContext(now -> timer = vertx.setPeriodic(ROUND_MILLIS, tick -> round(trial)));
-            case "stop" -> context.runOnContext(now -> vertx.cancelTimer(timer));
+            case "start" ->
+                context.runOnContext(
+                        now -> timer = TimerHandleFactory.setPeriodic(vertx, ROUND_MILLIS, tick -> round(trial)));
+            case "stop" -> context.runOnContext(now -> timer.cancel());
             case "lock" -> lock = vertx.sharedData().getLock("lock" + trial).await();
             case "release" -> Objects.requireNonNull(lock).release();
             case "members" -> {
