@@ -130,6 +130,12 @@ class SessionDifferentialTest {
                     : Set.of();
         }
 
+        /** A session holds one OAuth2 state. With any store, the callback gets 401 if a parallel login has stored its state later. */
+        private boolean rejectsOauthState(Map<Observation, Object> local) {
+            return script.count(Action.OAUTH_LOGIN::equals) > 1
+                    && List.of(401).equals(local.get(new Observation(Phase.OVERLAPPING, "statuses")));
+        }
+
         /** {@return the shortest explanation that any order gives} */
         Optional<Set<Difference>> compareWith(ScriptedBrowser local) {
             Map<Observation, Object> original = local.play(script);
@@ -141,8 +147,8 @@ class SessionDifferentialTest {
                 }
                 Stream<Set<Difference>> others = Stream.of(
                                 local.playSerially(script, order), local.playReordered(script, order))
-                        .filter(other ->
-                                !needsUser || !"".equals(other.get(USER))) // an unlucky order excuses no lost login
+                        // An unlucky order excuses no lost login.
+                        .filter(other -> !needsUser || !"".equals(other.get(USER)) || rejectsOauthState(other))
                         .flatMap(other -> explain(other).stream());
                 best = Stream.concat(best.stream(), others).min(Comparator.comparingInt(Set::size));
             }
