@@ -3,7 +3,7 @@
 
     pollers.py gossip|leader|follower COLUMN LOG_DIRECTORY
 
-docs/reference/benchmarks.md describes the method. The members are numbered from 0.
+docs/internals/benchmark-runs.md describes the method. The members are numbered from 0.
 """
 import base64
 import contextlib

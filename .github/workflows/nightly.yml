@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs the randomized tests with a fresh random seed, and the long tests that CONTRIBUTING.md lists.
+# Runs the randomized tests with a fresh random seed, and the long tests that testing/README.md lists.
 #
 # To reproduce a failure, start this workflow by hand with the seed from the summary of the failed run, or run the commands that
 # the failed job prints. A seed reproduces a simulation exactly. With real processes, it repeats the choices but not their timing.

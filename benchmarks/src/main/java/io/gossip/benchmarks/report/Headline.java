@@ -44,13 +44,13 @@ record Headline(String label, String anchor, String otherSystem, String ours, St
     }
 
     String toMarkdownRow() {
-        return "| [" + label + "](#" + anchor + ") | " + otherSystem + " | "
-                + (isLoss() ? "**" + verdict() + "**" : verdict()) + " |\n";
+        return "| [" + label + "](" + ReportGenerator.RUNS_PAGE.replace("docs/", "../") + "#" + anchor + ") | "
+                + otherSystem + " | " + (isLoss() ? "**" + verdict() + "**" : verdict()) + " |\n";
     }
 
     /** Returns the row for the README, which links to the manual and shows both values. */
     String toValuesRow() {
-        return "| [" + label + "](" + ReportGenerator.MANUAL_PAGE + "#" + anchor + ") | " + ours + " | " + otherSystem
+        return "| [" + label + "](" + ReportGenerator.RUNS_PAGE + "#" + anchor + ") | " + ours + " | " + otherSystem
                 + ": " + (isLoss() ? "**" + theirs + "**" : theirs) + " |\n";
     }
 

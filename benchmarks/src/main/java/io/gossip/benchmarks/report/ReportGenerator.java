@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 
 /** Replaces the marked regions of the pages with the recorded results, and draws the chart. */
 public final class ReportGenerator {
-    static final String MANUAL_PAGE = "docs/reference/benchmarks.md";
-    static final List<String> PAGES = List.of(MANUAL_PAGE, "benchmarks/README.md", "README.md");
+    static final String RUNS_PAGE = "docs/internals/benchmark-runs.md";
+    static final List<String> PAGES =
+            List.of("docs/reference/benchmarks.md", RUNS_PAGE, "benchmarks/README.md", "README.md");
     static final String CHART = "docs/images/benchmarks.svg";
     static final String RESULTS = "benchmarks/results";
 
@@ -66,8 +67,7 @@ public final class ReportGenerator {
             return "No result is recorded. To measure it, run `benchmarks/record " + name + "`.\n";
         }
         RecordedResult result = result(name);
-        return (page.equals(MANUAL_PAGE) ? result.withoutEarlierReleases().without(omitted(name)) : result)
-                .toMarkdown();
+        return (page.equals(RUNS_PAGE) ? result.withoutEarlierReleases().without(omitted(name)) : result).toMarkdown();
     }
 
     private List<String> omitted(String name) {

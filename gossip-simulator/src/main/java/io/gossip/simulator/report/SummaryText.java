@@ -118,7 +118,7 @@ public final class SummaryText {
                     "  An 'expect' line was not met. Check that the scenario's faults and time limits allow it to be met.");
         }
         if (violations.stream().anyMatch(violation -> !EXPECTATIONS.contains(violation.law()))) {
-            line("  If 'Known limits' in docs/internals/simulator.md explains a violation, waive it with 'excuse'.");
+            line("  If 'Known limits' in docs/reference/simulator.md explains a violation, waive it with 'excuse'.");
             line("  Otherwise it is a bug in this library; please report it with the scenario and the random seed.");
         }
     }

@@ -159,7 +159,7 @@ public record Scenario(
     /**
      * Parses the text form of a scenario.
      *
-     * @param text a scenario in the syntax that docs/internals/simulator.md describes
+     * @param text a scenario in the syntax that gossip-simulator/README.md describes
      * @throws ScenarioException if the text is invalid; the message gives the line and what was expected
      */
     public static Scenario parse(String text) {

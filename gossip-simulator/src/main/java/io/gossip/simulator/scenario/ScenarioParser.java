@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the text form of a scenario, which has one statement per line. The grammar is in docs/internals/simulator.md.
+ * Parses the text form of a scenario, which has one statement per line. The grammar is in gossip-simulator/README.md.
  */
 final class ScenarioParser {
     private static final Set<String> REPEATABLE = Set.of("at", "expect", "excuse");

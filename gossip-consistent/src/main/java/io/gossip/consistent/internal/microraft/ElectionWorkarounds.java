@@ -25,7 +25,7 @@ final class ElectionWorkarounds {
      *
      * <p><b>Upstream behaviour:</b> the timeout varies by a tenth. On a slow network, candidates split the vote again and again.
      *
-     * <p><b>Report:</b> docs/internals/microraft.md#candidates-split-the-vote-many-times-on-a-slow-network
+     * <p><b>Report:</b> MICRORAFT.md#candidates-split-the-vote-many-times-on-a-slow-network
      */
     static long delayMillis(
             Runnable task,
@@ -48,7 +48,7 @@ final class ElectionWorkarounds {
      *
      * <p><b>Upstream behaviour:</b> the node keeps its term. If it has the best log and the others need its vote, no candidate can win.
      *
-     * <p><b>Report:</b> docs/internals/microraft.md#a-rejected-pre-vote-does-not-update-the-term
+     * <p><b>Report:</b> MICRORAFT.md#a-rejected-pre-vote-does-not-update-the-term
      */
     static void adoptTerm(PreVoteResponse response, RaftNodeImpl node) {
         RaftState state = node.state();
@@ -64,7 +64,7 @@ final class ElectionWorkarounds {
      *
      * <p><b>Upstream behaviour:</b> it counts as a pre-vote for the next term. A voter then deposes the leader that it has just elected.
      *
-     * <p><b>Report:</b> docs/internals/microraft.md#a-late-pre-vote-deposes-a-new-leader
+     * <p><b>Report:</b> MICRORAFT.md#a-late-pre-vote-deposes-a-new-leader
      */
     static boolean isLate(PreVoteResponse response, RaftState state) {
         return response.getTerm() <= state.term();
@@ -77,7 +77,7 @@ final class ElectionWorkarounds {
      * but cannot be elected. A voter that holds the learner's uncommitted promotion from an earlier term needs its vote and does not
      * get it, and that voter in turn rejects the others.
      *
-     * <p><b>Report:</b> docs/internals/microraft.md#a-learner-with-the-best-log-blocks-every-election
+     * <p><b>Report:</b> MICRORAFT.md#a-learner-with-the-best-log-blocks-every-election
      */
     static boolean isTooEarlyFor(RaftEndpoint member, RaftState leader) {
         if (leader.isVotingMember(member)) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * the rest is delivered when other followers catch up. Understating an acknowledgement is always safe in Raft. A capped
  * response still counts as a heartbeat. Nothing changes on the wire.
  *
- * <p><b>Report:</b> docs/internals/microraft.md#an-even-number-of-voters-can-lose-a-committed-write
+ * <p><b>Report:</b> MICRORAFT.md#an-even-number-of-voters-can-lose-a-committed-write
  *
  * <p><b>Threads:</b> not thread-safe.
  */

@@ -15,7 +15,7 @@ import java.lang.reflect.Field;
  * changes are reverted. This class then puts the ring into the state in which the loop would leave it. The ring is private, and no
  * method of the log advances it without the loop.
  *
- * <p><b>Report:</b> docs/internals/microraft.md#installing-a-snapshot-takes-time-in-proportion-to-its-index
+ * <p><b>Report:</b> MICRORAFT.md#installing-a-snapshot-takes-time-in-proportion-to-its-index
  */
 final class LogGapWorkaround {
     private final ArrayRingbuffer<?> ring;

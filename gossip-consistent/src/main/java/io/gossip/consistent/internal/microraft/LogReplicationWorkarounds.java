@@ -21,7 +21,7 @@ final class LogReplicationWorkarounds {
      * <p><b>Upstream behaviour:</b> the leader steps back by one entry per round trip, so a new member needs as many round trips as
      * the log has entries.
      *
-     * <p><b>Report:</b> docs/internals/microraft.md#a-new-member-needs-one-round-trip-for-each-entry
+     * <p><b>Report:</b> MICRORAFT.md#a-new-member-needs-one-round-trip-for-each-entry
      *
      * @return the response to pass to the Raft node
      */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Correction:</b> once per term, the leader tries to hand the leadership over instead, so that its successor
  * removes it. No change starts during a transfer.
  *
- * <p><b>Report:</b> docs/internals/microraft.md#removing-the-target-of-a-leadership-transfer-blocks-all-writes
+ * <p><b>Report:</b> MICRORAFT.md#removing-the-target-of-a-leadership-transfer-blocks-all-writes
  *
  * <p><b>Threads:</b> not thread-safe.
  */

@@ -17,7 +17,7 @@ import java.util.Map;
  *
  * <p><b>Correction:</b> it sees the responses of its term only when a majority of the remaining voters have granted their votes.
  *
- * <p><b>Report:</b> docs/internals/microraft.md#a-removed-candidate-counts-its-own-vote
+ * <p><b>Report:</b> MICRORAFT.md#a-removed-candidate-counts-its-own-vote
  *
  * <p><b>Threads:</b> not thread-safe.
  */

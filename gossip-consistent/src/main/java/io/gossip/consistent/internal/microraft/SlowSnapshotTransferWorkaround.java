@@ -31,7 +31,7 @@ final class SlowSnapshotTransferWorkaround {
      * <p><b>Upstream behaviour:</b> the leader repeats its request after at most two heartbeat periods, and ignores
      * responses to earlier ones. A follower whose round trip is longer than that never gets a chunk.
      *
-     * <p><b>Report:</b> docs/internals/microraft.md#a-follower-with-a-slow-link-never-gets-a-snapshot
+     * <p><b>Report:</b> MICRORAFT.md#a-follower-with-a-slow-link-never-gets-a-snapshot
      */
     InstallSnapshotResponse renumbered(InstallSnapshotResponse response) {
         long number = response.getFlowControlSequenceNumber();

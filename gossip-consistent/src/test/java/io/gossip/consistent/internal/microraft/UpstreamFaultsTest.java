@@ -37,7 +37,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The reproductions of the reports in docs/internals/microraft.md, against MicroRaft without any workaround. Each test asserts
+ * The reproductions of the reports in MICRORAFT.md, against MicroRaft without any workaround. Each test asserts
  * the <em>faulty</em> behaviour. If one fails after an upgrade, check that the fault is fixed, and delete the test, its report and
  * its workaround.
  */
