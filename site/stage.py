@@ -5,6 +5,7 @@ The pages are written for GitHub, so that they read well without the site. This 
 
 - The navigation is the index, docs/README.md. A page that the index does not list is an error.
 - What a page links to outside docs/ becomes a page under repository/, and so does what that links to.
+- The search covers only the manual. The generator cannot rank the contributors' pages lower, so they are left out.
 - Lists and tables get the form that Python-Markdown needs.
 - Only the pages that have a diagram load Mermaid, and the search skips its source.
 """
@@ -20,6 +21,7 @@ from markdown_it import MarkdownIt
 
 DOCS = Path("docs")
 INDEX = DOCS / "README.md"
+INTERNALS = DOCS / "internals"
 CHANGELOG = Path("CHANGELOG.md")
 MARKDOWN = MarkdownIt("commonmark").enable("table")
 LINK = re.compile(r"(?<=\]\()(?![a-z]+:)[^)#\s]+(?=(#[^)\s]*)?\))")
@@ -109,7 +111,7 @@ def stage_page(source, pages, found):
     if diagrams:
         script = os.path.relpath("assets/mermaid/mermaid.min.js", place(source).parent)
         text += f'\n\n<script src="{script}"></script>\n'
-    if not source.is_relative_to(DOCS) or is_pointer(source):
+    if not source.is_relative_to(DOCS) or source.is_relative_to(INTERNALS) or is_pointer(source):
         text = UNSEARCHED + text
     target = pages / place(source)
     target.parent.mkdir(parents=True, exist_ok=True)
