@@ -97,7 +97,7 @@ public final class DiscoverBySrv {
             System.exit(2);
         }
         GossipNodeOptions options = GossipNodeOptions.ofProcess()
-                .setDefaults("0.6")
+                .setDefaults("0.7")
                 .setSeedSource(srv(args[0], new DnsNameResolverBuilder()));
         Vertx.builder()
                 .withClusterManager(new GossipClusterManager(options))

@@ -97,7 +97,7 @@ public final class PeriodicJob {
 
     private static GossipNodeOptions options(String nodeId) {
         return new GossipNodeOptions()
-                .setDefaults("0.6")
+                .setDefaults("0.7")
                 .setClusterId("periodic-job")
                 .setNodeId(nodeId)
                 .setListenAddress("127.0.0.1:0")
