@@ -217,6 +217,10 @@ jobs:
               mvn -pl testing/explorer -am test -Dtest=HiccupMatrixTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.hiccups=long
             minutes: 30
+          - name: wrong-secret
+            command: >-
+              mvn -pl testing/explorer -am test -Dtest=WrongSecretTest -Dsurefire.failIfNoSpecifiedTests=false
+            minutes: 30
           - name: secret-rotation
             command: >-
               mvn -pl gossip-cli -am test -Dtest=SecretRolloutIT -Dsurefire.failIfNoSpecifiedTests=false

@@ -19,6 +19,7 @@ import io.gossip.core.internal.table.Pause;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
+import io.gossip.transport.internal.discovery.SecretMismatches;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.NodeActivityLogger;
@@ -83,6 +84,7 @@ final class EngineDriver {
     private final Gossiper engine;
     private final SocketReopenSupervisor socket;
     private final PeriodicSeedRefresher seeds;
+    private final SecretMismatches mismatches;
     private final List<GossipAddress> localRange;
     private final Promise<Void> firstSeedLookup = Promise.promise();
     private final GossipRoundScheduler rounds;
@@ -127,6 +129,7 @@ final class EngineDriver {
         this.engine = engine;
         this.socket = socket;
         this.seeds = seeds;
+        this.mismatches = new SecretMismatches(environment.nanoTime());
         this.localRange = localRange;
         this.rounds = new GossipRoundScheduler(
                 context, environment::nanoTime, jitter, this::round, options.getGossipIntervalMillis());
@@ -184,14 +187,38 @@ final class EngineDriver {
         if (liveness != null) {
             liveness.begin();
         }
+        if (isClusterManager) {
+            socket.onMismatch(this::secretMismatched);
+        }
         socket.begin(this::received, this::announce);
         rounds.startWithin(FIRST_LOOKUP_MILLIS);
         timers.set(ALONE_WARNING_MILLIS, () -> warnIfAlone(isClusterManager));
         seeds.onLookup((all, confirmed) -> step(nowNanos -> engine.seedsLookedUp(all, confirmed, nowNanos)));
-        seeds.start(addresses -> handle(new Input.SeedNodesResolved(addresses))).onComplete(lookedUp -> {
+        seeds.start(this::seedsResolved).onComplete(lookedUp -> {
             rounds.start();
             firstSeedLookup.complete();
         });
+    }
+
+    private void seedsResolved(Set<GossipAddress> addresses) {
+        mismatches.setSeeds(addresses);
+        handle(new Input.SeedNodesResolved(addresses));
+    }
+
+    private void secretMismatched(GossipAddress source) {
+        // Local discovery also finds unrelated applications.
+        if (phase != Phase.RUNNING || LocalPorts.isNeighbour(source, localRange, options.getSeedNodes())) {
+            return;
+        }
+        switch (mismatches.received(source, environment.nanoTime())) {
+            case NONE -> {}
+            case CONTACT -> contact(source, null);
+            case LOOK_UP -> seeds.refresh();
+        }
+    }
+
+    List<GossipAddress> seedsWithOtherSecret() {
+        return mismatches.recent(environment.nanoTime());
     }
 
     Future<Void> firstSeedLookup() {

@@ -662,6 +662,11 @@ public final class GossipNode {
         }
 
         @Override
+        public List<GossipAddress> seedsWithOtherSecret() {
+            return driver.seedsWithOtherSecret();
+        }
+
+        @Override
         public boolean hasLookedUpSeeds() {
             return driver.firstSeedLookup().isComplete();
         }

@@ -1243,6 +1243,23 @@ public class GossipNodeOptions {
         return set(START_HOLD, value);
     }
 
+    /** {@return whether a new member that a wrong secret isolates stays unready without a time limit} */
+    public boolean isHoldIsolated() {
+        return values.get(HOLD_ISOLATED);
+    }
+
+    /**
+     * Sets whether a new member that meets no serving data member stays unready: a data member while its seed nodes send datagrams
+     * under another secret, and a lite member whatever the cause. It needs {@link StartHold#SEEDS} or {@link StartHold#STRICT}, and
+     * never affects a member that has been ready. A change needs a restart.
+     *
+     * @param value false by default; the {@linkplain #setDefaults defaults} 0.7 select true
+     * @return these options
+     */
+    public GossipNodeOptions setHoldIsolated(boolean value) {
+        return set(HOLD_ISOLATED, value);
+    }
+
     /** {@return the policy for recovery from a lost quorum} */
     public QuorumRecovery getQuorumRecovery() {
         return values.get(QUORUM_RECOVERY);

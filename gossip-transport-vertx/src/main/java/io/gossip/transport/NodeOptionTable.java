@@ -517,6 +517,17 @@ public final class NodeOptionTable {
                             + " `buildClustered()`.")
             .fixed();
 
+    static final Option<Boolean> HOLD_ISOLATED = OPTIONS.define(NETWORK, "holdIsolated", Form.truth())
+            .scopes(CLUSTER_MANAGER)
+            .defaultValue(false)
+            .defaultSince("0.7", true)
+            .defaultText("false; from defaults=0.7 on, true")
+            .description("Whether a new member that a wrong secret isolates stays unready without a time limit.")
+            .guidance(
+                    "It needs `start-hold=seeds` or `strict`. A data member waits while its seed nodes send datagrams under another"
+                            + " secret. A lite member waits until it has met a data member that serves, whatever the cause.")
+            .fixed();
+
     static final Option<Boolean> EXIT_HANDOVER = OPTIONS.define(NETWORK, "exitHandover", Form.truth())
             .scopes(CLUSTER_MANAGER)
             .defaultValue(false)

@@ -7,6 +7,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.TransportHealth.State;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
+import io.gossip.transport.internal.security.ReplayProtectedDatagramEncryption;
 import io.gossip.transport.internal.security.SharedSecretManager;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
 import io.gossip.transport.internal.timer.TimerScheduler;
@@ -22,6 +23,7 @@ import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ final class SocketReopenSupervisor {
     private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_REOPEN_MILLIS, MAX_REOPEN_MILLIS);
     private @Nullable GossipSocket socket;
     private Handler<Datagram> received = datagram -> {};
+    private Consumer<GossipAddress> mismatchHandler = source -> {};
     private Future<Void> pending = Future.succeededFuture();
     private State state = State.OPEN;
     private long reopens;
@@ -69,12 +72,25 @@ final class SocketReopenSupervisor {
         this.socket = socket;
     }
 
+    /** Sets the receiver of the unverified sources of datagrams that suggest differing secrets, or a secret on one side only. */
+    void onMismatch(Consumer<GossipAddress> handler) {
+        mismatchHandler = handler;
+        if (keyring != null) {
+            keyring.transport().onMismatch(handler);
+        }
+    }
+
     /** Passes the datagrams of this and all later sockets to the handler. {@code keyWriter} writes reserved keys. */
     void begin(Handler<Datagram> handler, BiConsumer<String, String> keyWriter) {
         if (keyring != null) {
             keyring.start(keyWriter);
         }
-        received = handler;
+        received = datagram -> {
+            handler.handle(datagram);
+            if (keyring == null && ReplayProtectedDatagramEncryption.isEncrypted(datagram.bytes())) {
+                mismatchHandler.accept(datagram.source());
+            }
+        };
         GossipSocket current = socket;
         if (current != null) {
             adopt(current);

@@ -23,7 +23,8 @@ public enum StartHold {
     /**
      * A member that meets no serving member is also held while its seed nodes are silent, and bootstraps no Raft group
      * meanwhile. The limit is five minutes if one name lists several silent addresses, and otherwise 30 s. Seed addresses
-     * that no longer exist therefore delay a start of all members.
+     * that no longer exist therefore delay a start of all members. {@link GossipNodeOptions#setHoldIsolated} lifts the limit
+     * for a wrong secret.
      */
     SEEDS,
 

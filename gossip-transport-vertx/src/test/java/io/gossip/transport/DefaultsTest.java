@@ -43,6 +43,7 @@ class DefaultsTest {
                 .map(option -> NodeOptionTable.OPTIONS.setting(option) + "=" + options.values.find(option))
                 .containsExactlyInAnyOrderElementsOf("""
                         defaults=0.7
+                        hold-isolated=true
                         keep-messages=true
                         lenient-sessions=true
                         operation-timeout=60000

@@ -73,6 +73,7 @@ class GossipNodeOptionsTest {
             .put("peerPort", 24)
             .put("nodeLeftDelayMillis", 27_000L)
             .put("keepMessages", true)
+            .put("holdIsolated", true)
             .put("lifeLinePort", 20)
             .put("busPort", 25)
             .put("localDiscovery", false)

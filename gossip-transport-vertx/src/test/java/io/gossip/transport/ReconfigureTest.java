@@ -38,7 +38,7 @@ class ReconfigureTest {
              "peerPort":9,"silenceTimeoutMillis":9000,"busPort":9,"maxBusQueueBytes":5000000,"localDiscovery":false,
              "adminAddress":"10.7.0.1:9","adminReadTokenFile":"read","adminWriteTokenFile":"write","startHold":"off",
              "liteMember":true,"defaults":"0.6","pauseTimeoutMillis":9000,"nodeLeftDelayMillis":9000,"keepMessages":true,
-             "lenientSessions":true,
+             "lenientSessions":true,"holdIsolated":true,
              "exitHandover":true,"keepVote":true,"bootstrapWaitMillis":9000,"operationTimeoutMillis":9000,
              "zone":"a","lockLeaseMillis":9000,"bootstrapTimeoutMillis":"never","quorumRecovery":"available",
              "consistentDataDir":"data","existingGroup":true,"backupDownload":true,

@@ -138,7 +138,7 @@ public record ClusterManagerStatus(
         START_HELD(Severity.DOWN),
         /** This member became ready in the last five minutes, although a cluster may be running at its silent seed nodes. */
         SEEDS_SILENT(Severity.DEGRADED),
-        /** This lite member reaches no member that holds data. Its event bus still works. */
+        /** This lite member reaches no data member, or only held ones. Its event bus still works. */
         NO_DATA_MEMBERS(Severity.DEGRADED),
         /** A cluster manager that does not support lite members has appeared, and exchanges no messages with this lite member. */
         LITE_UNSUPPORTED(Severity.DEGRADED),

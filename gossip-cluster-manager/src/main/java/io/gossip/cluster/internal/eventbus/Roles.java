@@ -3,6 +3,7 @@ package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
@@ -53,6 +54,11 @@ public final class Roles {
         return dataPeers().anyMatch(Member::isLive);
     }
 
+    /** {@return whether another data member is live and not held} A held one may be as isolated as this member. */
+    public boolean hasReleasedDataPeer() {
+        return dataPeers().anyMatch(member -> member.isLive() && !member.announces(VoterReadiness.HELD_KEY));
+    }
+
     /** {@return whether no other data member is live, although one may be running} */
     public boolean isCutOffFromData() {
         return !hasDataPeer() && !dataPeers().allMatch(Member::isProbablyGone);
@@ -80,11 +86,14 @@ public final class Roles {
                                     + MemberNamesAbbreviator.of(incompatible)
                                     + ", whose release does not support lite members. Upgrade them, or restart this member without lite-member"));
         }
-        return hasDataPeer()
+        return hasReleasedDataPeer()
                 ? Optional.empty()
-                : Optional.of(new Problem(
-                        Kind.NO_DATA_MEMBERS,
-                        "This lite member reaches no member that holds data, so only its event bus works."
-                                + " Start a member without lite-member, or check the seed nodes and the network"));
+                : Optional.of(
+                        new Problem(
+                                Kind.NO_DATA_MEMBERS,
+                                hasDataPeer()
+                                        ? "This lite member reaches only data members that are held. Check their readiness for the reason"
+                                        : "This lite member reaches no member that holds data, so only its event bus works."
+                                                + " Start a member without lite-member, or check the seed nodes, the secret and the network"));
     }
 }

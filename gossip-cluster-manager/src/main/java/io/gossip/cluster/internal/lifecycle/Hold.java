@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
 import java.util.Optional;
 
@@ -18,7 +19,8 @@ import java.util.Optional;
  * </ul>
  *
  * <p>To a new member, a partition looks like a dead cluster with stale DNS records, which must still start. That is why
- * {@link StartHold} has levels, and why the waits have limits.
+ * {@link StartHold} has levels, and why the waits have limits. Datagrams under another secret show that the seed nodes do
+ * run, so {@link Isolation} can suspend the limits.
  */
 final class Hold {
     /** The limit of a hold, and of the {@link Outage} for which members are held. */
@@ -41,6 +43,8 @@ final class Hold {
         /** The start waits briefly for the voters at every level, which also protects applications without a readiness check. */
         STARTING,
         HELD_FOR_SEEDS,
+        /** Only for a lite member. */
+        HELD_FOR_DATA_MEMBER,
         HELD_FOR_ENTRIES,
         /** On entering this state, the owner calls the roll again. */
         HELD_FOR_VOTERS,
@@ -60,10 +64,30 @@ final class Hold {
         OVERDUE
     }
 
+    /** What {@code hold-isolated} adds to the level. */
+    enum Isolation {
+        IGNORED,
+        /** A data member waits while its seed nodes use another secret. A majority is no way out, because a scale-up can be one. */
+        AWAITS_SECRET,
+        /** A lite member is rarely a seed node, so nobody tells it of a wrong secret. Its level is always {@code OFF}. */
+        AWAITS_DATA_MEMBER;
+
+        static Isolation of(GossipNodeOptions options) {
+            if (!options.isHoldIsolated() || options.getStartHold().compareTo(StartHold.SEEDS) < 0) {
+                return IGNORED;
+            }
+            return options.isLiteMember() ? AWAITS_DATA_MEMBER : AWAITS_SECRET;
+        }
+    }
+
     record Facts(Others others, boolean hasEntries, boolean isRollCallOver, SeedSilence seeds, boolean isClosing) {}
 
     private final StartHold level;
-    private final long startMillis;
+    private final Isolation isolation;
+
+    /** When the limit began. It begins again after a wrong secret, so that the member still waits for the entries then. */
+    private long startMillis;
+
     private State state = State.STARTING;
     private String reason = VOTERS;
 
@@ -72,10 +96,12 @@ final class Hold {
 
     private long lastSilenceMillis;
     private boolean isClusterLikely;
+    private boolean hasOtherSecret;
     private long releaseMillis;
 
-    Hold(StartHold level, long nowMillis) {
+    Hold(StartHold level, Isolation isolation, long nowMillis) {
         this.level = level;
+        this.isolation = isolation;
         this.startMillis = nowMillis;
         this.lastSignMillis = nowMillis;
         this.lastSilenceMillis = nowMillis;
@@ -113,6 +139,12 @@ final class Hold {
                 && now - startMillis < PROMOTION_MILLIS) {
             return await(State.STARTING, VOTERS);
         }
+        if (isolation == Isolation.AWAITS_DATA_MEMBER && facts.others == Others.NONE) {
+            String seeds = facts.seeds.text();
+            return await(
+                    State.HELD_FOR_DATA_MEMBER,
+                    "it has met no data member that serves" + (seeds.isEmpty() ? "" : ", and " + seeds));
+        }
         if (level == StartHold.OFF) {
             return release(State.SERVING, now);
         }
@@ -144,6 +176,13 @@ final class Hold {
     }
 
     private Answer withoutOthers(Facts facts, long now) {
+        // A member that has seen the others serve and crash has their secret, and perhaps the last copy of their data.
+        if (isolation == Isolation.AWAITS_SECRET && facts.seeds.hasOtherSecret() && facts.others == Others.NONE) {
+            startMillis = now;
+            lastSignMillis = now;
+            lastSilenceMillis = now;
+            return awaitSeeds(facts.seeds);
+        }
         if (facts.seeds.cluster() == SeedSilence.Cluster.UNLIKELY) {
             return isSettling(now) ? await(state, reason) : release(State.SERVING, now);
         }
@@ -159,10 +198,16 @@ final class Hold {
             case STRICT -> true;
         };
         if (waits) {
-            return await(State.HELD_FOR_SEEDS, "it reaches no member that serves, and " + facts.seeds.text());
+            return awaitSeeds(facts.seeds);
         }
         reason = facts.seeds.text();
+        hasOtherSecret = facts.seeds.hasOtherSecret();
         return release(State.SERVING_IN_DOUBT, now);
+    }
+
+    private Answer awaitSeeds(SeedSilence seeds) {
+        hasOtherSecret = seeds.hasOtherSecret();
+        return await(State.HELD_FOR_SEEDS, "it reaches no member that serves, and " + seeds.text());
     }
 
     private boolean isSettling(long now) {
@@ -188,6 +233,25 @@ final class Hold {
         return state == State.HELD_FOR_SEEDS && !isClusterLikely ? "for at most 30 s" : "for at most five minutes";
     }
 
+    private String remedy() {
+        if (state == State.HELD_FOR_DATA_MEMBER) {
+            return "check that a data member is ready, then the secret files and the network."
+                    + " It waits without a limit, unless you restart it with hold-isolated=false";
+        }
+        String wait = " With start-hold=" + level.word() + ", it waits " + limit();
+        if (state != State.HELD_FOR_SEEDS) {
+            return "check the network." + wait;
+        }
+        if (!hasOtherSecret) {
+            return "check the network. Start or remove seed nodes that do not run." + wait;
+        }
+        return "correct the secret file or undo the update."
+                + (isolation == Isolation.AWAITS_SECRET
+                        ? " With hold-isolated, it waits for as long as the secrets differ."
+                                + " To serve without their data, restart it with start-hold=members"
+                        : wait);
+    }
+
     Optional<Problem> problem() {
         return switch (state) {
             case SERVING -> Optional.empty();
@@ -196,16 +260,16 @@ final class Hold {
                         Kind.SEEDS_SILENT,
                         "This member became ready although " + reason
                                 + ". If a cluster is running there, stopping its members"
-                                + " loses their data. Check the network, and remove seed nodes that no longer exist."
+                                + " loses their data. "
+                                + (hasOtherSecret
+                                        ? "Compare the secret files."
+                                        : "Check the network, and remove seed nodes that no longer exist.")
                                 + " With start-hold=" + (level == StartHold.MEMBERS ? "seeds" : "strict")
                                 + ", such a member waits"));
-            case STARTING, HELD_FOR_SEEDS, HELD_FOR_ENTRIES, HELD_FOR_VOTERS, CLOSED ->
+            case STARTING, HELD_FOR_SEEDS, HELD_FOR_DATA_MEMBER, HELD_FOR_ENTRIES, HELD_FOR_VOTERS, CLOSED ->
                 Optional.of(new Problem(
                         Kind.START_HELD,
-                        "This member is not ready, because " + reason + ". Stop no other member, and check the network."
-                                + (state == State.HELD_FOR_SEEDS ? " Start or remove seed nodes that do not run." : "")
-                                + " With start-hold=" + level.word() + ", it waits "
-                                + limit()));
+                        "This member is not ready, because " + reason + ". Stop no other member, and " + remedy()));
         };
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
+import io.gossip.cluster.internal.eventbus.Roles;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
@@ -42,6 +43,7 @@ final class HoldBarrier {
     private final ClusterManagerStatusRecorder statusRecorder;
     private final StartHold level;
     private final SeedWatch seeds;
+    private final Roles roles;
     private final Promise<Void> started = Promise.promise();
 
     /** The members whose entries this one has received, and that have been live since. */
@@ -66,6 +68,7 @@ final class HoldBarrier {
         this.keys = keys;
         this.statusRecorder = statusRecorder;
         level = node.options().isLiteMember() ? StartHold.OFF : node.options().getStartHold();
+        roles = new Roles(NodeInternals.of(node).members());
         seeds = new SeedWatch(node, Environment.of(context.owner()), level == StartHold.STRICT);
     }
 
@@ -93,7 +96,7 @@ final class HoldBarrier {
      */
     Future<Void> await(ClusterAccess access, Runnable onChange) {
         publishStatus = onChange;
-        hold = new Hold(level, maps.replica().runningMillis());
+        hold = new Hold(level, Hold.Isolation.of(node.options()), maps.replica().runningMillis());
         callRoll(others(serving()));
         step(access);
         return started.future();
@@ -182,6 +185,9 @@ final class HoldBarrier {
     }
 
     private Hold.Others others(List<GossipedReplicationPeerInfo> serving) {
+        if (roles.isLite()) { // it has no replication peers
+            return roles.hasReleasedDataPeer() ? Hold.Others.SERVING : Hold.Others.NONE;
+        }
         met.addAll(serving);
         met.removeIf(peer -> peer.member().hasLeft() || !peer.member().isListed());
         if (!serving.isEmpty()) {

@@ -69,6 +69,8 @@ final class SeedWatch {
                 && answers.stream().allMatch(List::isEmpty);
         return isUnresolved && presence.isAlone()
                 ? SeedSilence.UNRESOLVED
-                : SeedSilence.of(silent, answers, isStrict || presence.isAlone() || !pending.isEmpty());
+                : SeedSilence.of(silent, answers, isStrict || presence.isAlone() || !pending.isEmpty())
+                        .withOtherSecretAt(
+                                presence.silent(NodeInternals.of(node).seedsWithOtherSecret()));
     }
 }

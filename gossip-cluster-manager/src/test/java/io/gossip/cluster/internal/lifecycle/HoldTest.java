@@ -3,11 +3,13 @@ package io.gossip.cluster.internal.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.internal.lifecycle.Hold.Isolation;
 import io.gossip.cluster.internal.lifecycle.Hold.Others;
 import io.gossip.cluster.internal.lifecycle.Hold.State;
 import io.gossip.cluster.internal.lifecycle.SeedSilence.Cluster;
 import io.gossip.common.internal.lifecycle.Answer;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class HoldTest {
     private static Hold.Facts facts(Others others, boolean hasEntries, boolean hasVoters, Cluster cluster) {
-        return new Hold.Facts(others, hasEntries, hasVoters, new SeedSilence(cluster, "silence"), false);
+        return new Hold.Facts(others, hasEntries, hasVoters, new SeedSilence(cluster, "silence", false), false);
     }
 
     @ParameterizedTest
@@ -55,7 +57,7 @@ class HoldTest {
             long seconds,
             State state,
             boolean delays) {
-        Hold hold = new Hold(level, 0);
+        Hold hold = new Hold(level, Isolation.IGNORED, 0);
         hold.step(facts(others, entries, voters, cluster), 0);
 
         Answer answer = hold.step(facts(others, entries, voters, cluster), seconds * 1_000);
@@ -67,9 +69,58 @@ class HoldTest {
                 .isEqualTo(hold.isServing());
     }
 
+    private static Hold.Facts otherSecret(Others others, Cluster cluster) {
+        return new Hold.Facts(others, true, true, new SeedSilence(cluster, "another secret", true), false);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # level | setting | lite  | others  | cluster  | after five minutes
+            SEEDS   | true    | false | NONE    | LIKELY   | HELD_FOR_SEEDS
+            SEEDS   | true    | false | NONE    | UNLIKELY | HELD_FOR_SEEDS
+            SEEDS   | true    | false | SERVING | LIKELY   | SERVING
+            SEEDS   | true    | false | CRASHED | LIKELY   | SERVING
+            SEEDS   | false   | false | NONE    | LIKELY   | SERVING_IN_DOUBT
+            SEEDS   | false   | false | NONE    | UNLIKELY | SERVING
+            MEMBERS | true    | false | NONE    | LIKELY   | SERVING
+            SEEDS   | true    | true  | NONE    | UNLIKELY | HELD_FOR_DATA_MEMBER
+            STRICT  | true    | true  | NONE    | LIKELY   | HELD_FOR_DATA_MEMBER
+            SEEDS   | true    | true  | SERVING | LIKELY   | SERVING
+            SEEDS   | false   | true  | NONE    | LIKELY   | SERVING
+            MEMBERS | true    | true  | NONE    | LIKELY   | SERVING
+            """)
+    void anotherSecretHoldsAsTheSettingsRequire(
+            StartHold level, boolean setting, boolean lite, Others others, Cluster cluster, State state) {
+        GossipNodeOptions options = new GossipNodeOptions()
+                .setStartHold(level)
+                .setHoldIsolated(setting)
+                .setLiteMember(lite);
+        Hold hold = new Hold(lite ? StartHold.OFF : level, Isolation.of(options), 0);
+
+        hold.step(otherSecret(others, cluster), 0);
+        hold.step(otherSecret(others, cluster), Hold.LIMIT_MILLIS);
+
+        assertThat(hold.state()).isEqualTo(state);
+        assertThat(hold.delaysStart()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SERVING, UNLIKELY, 300", "NONE, LIKELY, 300", "NONE, POSSIBLE, 30", "NONE, UNLIKELY, 2"})
+    void theLimitsBeginAgainAfterAWrongSecret(Others others, Cluster cluster, long seconds) {
+        Hold hold = new Hold(StartHold.SEEDS, Isolation.AWAITS_SECRET, 0);
+        hold.step(otherSecret(Others.NONE, Cluster.LIKELY), 600_000);
+        Hold.Facts facts = facts(others, false, true, cluster);
+        long endMillis = 600_000 + seconds * 1_000;
+
+        assertThat(hold.step(facts, endMillis - 1)).isInstanceOf(Answer.Wait.class);
+        assertThat(hold.step(facts, endMillis)).isEqualTo(Answer.PROCEED);
+        assertThat(hold.step(otherSecret(Others.NONE, Cluster.LIKELY), endMillis + 1))
+                .isEqualTo(Answer.PROCEED);
+    }
+
     @Test
     void afterAPartitionItWaitsForKeysThenEntriesThenANewRollCall() {
-        Hold hold = new Hold(StartHold.SEEDS, 0);
+        Hold hold = new Hold(StartHold.SEEDS, Isolation.IGNORED, 0);
         hold.step(facts(Others.NONE, true, true, Cluster.LIKELY), 0);
 
         hold.step(facts(Others.NONE, true, true, Cluster.UNLIKELY), 1_000);
@@ -84,7 +135,7 @@ class HoldTest {
 
     @Test
     void aFailingLookupEndsALongHoldOnlyAfterThirtySeconds() {
-        Hold hold = new Hold(StartHold.SEEDS, 0);
+        Hold hold = new Hold(StartHold.SEEDS, Isolation.IGNORED, 0);
         hold.step(facts(Others.NONE, true, true, Cluster.LIKELY), 100_000);
         assertThat(hold.problem().orElseThrow().message()).endsWith("five minutes");
         hold.step(facts(Others.NONE, true, true, Cluster.POSSIBLE), 101_000);
@@ -99,7 +150,7 @@ class HoldTest {
     @ParameterizedTest
     @EnumSource
     void aMemberThatHasBeenReadyIsNeverHeld(Others others) {
-        Hold hold = new Hold(StartHold.STRICT, 0);
+        Hold hold = new Hold(StartHold.STRICT, Isolation.IGNORED, 0);
         hold.step(facts(Others.SERVING, true, true, Cluster.UNLIKELY), 0);
 
         assertThat(hold.step(facts(others, false, false, Cluster.LIKELY), 1)).isEqualTo(Answer.PROCEED);
@@ -108,7 +159,7 @@ class HoldTest {
 
     @Test
     void aMemberThatClosesDoesNotBecomeReady() {
-        Hold hold = new Hold(StartHold.MEMBERS, 0);
+        Hold hold = new Hold(StartHold.MEMBERS, Isolation.IGNORED, 0);
 
         assertThat(hold.step(new Hold.Facts(Others.SERVING, true, true, SeedSilence.NONE, true), 0))
                 .isInstanceOf(Answer.Fail.class);

@@ -162,6 +162,12 @@ public abstract class NodeInternals {
     /** Returns the addresses of each seed name and of the seed source; none where the last lookup failed. Call it on the node's context. */
     public abstract List<List<GossipAddress>> seedAnswers();
 
+    /**
+     * Returns the seed addresses from which a cluster manager has recently received datagrams under another secret. These may be
+     * forged. Call it on the node's context.
+     */
+    public abstract List<GossipAddress> seedsWithOtherSecret();
+
     /** Returns whether the first lookup of the seeds has ended, successfully or not. */
     public abstract boolean hasLookedUpSeeds();
 

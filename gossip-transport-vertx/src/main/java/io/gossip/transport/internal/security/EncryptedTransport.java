@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,6 +37,7 @@ public final class EncryptedTransport implements Transport {
             .collect(Collectors.toUnmodifiableMap(reason -> reason, reason -> new LongAdder()));
     private PlainDatagrams plain;
     private Predicate<GossipAddress> isNeighbour = source -> false;
+    private Consumer<GossipAddress> mismatchHandler = source -> {};
 
     public EncryptedTransport(
             Transport delegate,
@@ -56,6 +58,11 @@ public final class EncryptedTransport implements Transport {
     /** Names the senders that may belong to another cluster, because the node knows them only from local discovery. */
     public void setNeighbours(Predicate<GossipAddress> value) {
         isNeighbour = value;
+    }
+
+    /** Sets the receiver of the unverified sources of datagrams that suggest differing secrets. */
+    public void onMismatch(Consumer<GossipAddress> handler) {
+        mismatchHandler = handler;
     }
 
     /** {@return the number of dropped datagrams by reason} May be called from any thread. */
@@ -90,6 +97,9 @@ public final class EncryptedTransport implements Transport {
         };
         // The level is part of the subject, so that a neighbour cannot suppress a warning.
         log.log(level, List.of(reason, level), () -> text(reason, datagram));
+        if (reason == DatagramRejectionReason.PLAIN || reason == DatagramRejectionReason.UNKNOWN_SECRET) {
+            mismatchHandler.accept(datagram.source());
+        }
     }
 
     private static String text(DatagramRejectionReason reason, Datagram datagram) {
@@ -154,6 +164,12 @@ public final class EncryptedTransport implements Transport {
             public void send(byte[] encrypted, GossipAddress target) {
                 EncryptedSocket.super.send(
                         encrypted, target); // if it is lost, the next message triggers another challenge
+                // After a skipped step of a rotation, this node rejects nothing, but the sender cannot read its
+                // challenge.
+                if (!ReplayProtectedDatagramEncryption.secretOf(encrypted)
+                        .equals(ReplayProtectedDatagramEncryption.secretOf(datagram.bytes()))) {
+                    mismatchHandler.accept(datagram.source());
+                }
             }
 
             @Override

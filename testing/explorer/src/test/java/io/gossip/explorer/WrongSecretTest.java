@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.common.internal.status.Health;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.consistent.ConsistentData;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.StartHold;
+import io.vertx.core.Future;
+import io.vertx.core.shareddata.AsyncMap;
+import io.vertx.core.shareddata.Counter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Shows {@code hold-isolated} with whole members, in virtual time. Each letter stands for a secret, and the first one encrypts. */
+@Tag("slow")
+class WrongSecretTest {
+    private static final String SESSIONS = "vertx-web.sessions";
+
+    @TempDir
+    Path directory;
+
+    /** Beside two workers, no gossip round of an old member contacts the new one. */
+    @Test
+    @Tag("long")
+    void anUpdateWithAWrongSecretStallsForTenMinutesAndIsUndoneWithoutLoss() {
+        run(cluster -> {
+            List<Member> old = cluster.form("a");
+            List<Member> workers = List.of(cluster.startLite("a"), cluster.startLite("a"));
+            cluster.awaitReady(workers);
+            cluster.stop(old.get(2));
+            Member wrong = cluster.start("b");
+            Member worker = cluster.startLite("b");
+
+            cluster.assertHeldAfter(600, List.of(wrong));
+            assertThat(isReady(worker)).isFalse();
+            assertThat(kinds(worker)).contains(Kind.START_HELD, Kind.NO_DATA_MEMBERS);
+            assertThat(old.subList(0, 2)).allMatch(WrongSecretTest::isReady);
+            assertThat(workers).allMatch(WrongSecretTest::isReady);
+
+            cluster.stop(worker);
+            cluster.stop(wrong);
+            cluster.assertReadyWithData(cluster.start("a"));
+        });
+    }
+
+    @Test
+    @Tag("long")
+    void aMajorityOfNewMembersIsHeldUntilItsFileIsCorrected() {
+        run(cluster -> {
+            cluster.form("a");
+            List<Member> added = cluster.startAll("b", "b", "b", "b");
+            cluster.assertHeldAfter(70, added);
+
+            write("b", "ab");
+
+            cluster.assertReadyWithData(added.get(0));
+            cluster.awaitReady(added);
+        });
+    }
+
+    /** A single silent seed node holds a member for only 30 s, which is less than the interval of the lookups. */
+    @ParameterizedTest
+    @CsvSource({"a, b", "a, ''", "'', a", "a, ba", "ba, a"})
+    void eachKindOfMismatchHoldsUntilTheOtherMemberHasEnded(String serving, String starting) {
+        run(cluster -> {
+            Member old = cluster.start(serving);
+            cluster.awaitReady(List.of(old, cluster.startLite(serving)));
+            cluster.simulation.sleep(ofSeconds(10));
+            List<Member> added = cluster.startAll(starting);
+            cluster.assertHeldAfter(40, added);
+
+            old.kill();
+
+            cluster.awaitReady(added);
+        });
+    }
+
+    @Test
+    void aStaleSeedAddressInAnotherClusterOnlyCountsAsSilent() {
+        run(cluster -> {
+            Host foreign = cluster.newHost();
+            cluster.listed.add(foreign.start(cluster.options("b")
+                    .setClusterId("other")
+                    .setListenAddress(foreign.gossipAddress())
+                    .setSeedNodes(List.of())));
+            Member first = cluster.start("a");
+            cluster.simulation.sleep(ofSeconds(25));
+            assertThat(reason(first)).contains("do not respond");
+
+            cluster.awaitReady(List.of(first));
+        });
+    }
+
+    @Test
+    @Tag("long")
+    void aRestartOfAllUnderDifferingSecretsHoldsAllUntilTheyAgree() {
+        run(cluster -> {
+            cluster.form("a").forEach(Member::kill);
+            List<Member> restarted = cluster.startAll("a", "a", "b");
+            cluster.assertHeldAfter(320, restarted);
+
+            cluster.stop(restarted.get(2));
+
+            cluster.awaitReady(List.of(restarted.get(0), restarted.get(1), cluster.start("a")));
+        });
+    }
+
+    @Test
+    void membersRestartInTheMiddleOfARotation() {
+        run(cluster -> {
+            cluster.stop(cluster.form("ab").get(2));
+            cluster.assertReadyWithData(cluster.start("ba"));
+
+            cluster.listed.stream().filter(member -> !member.hasEnded()).forEach(Member::kill);
+
+            cluster.awaitReady(cluster.startAll("ab", "ba", "ba"));
+        });
+    }
+
+    @Test
+    void aWorkerThatStartsFirstBecomesReadyWithTheDataMembersAndStaysReady() {
+        run(cluster -> {
+            Member worker = cluster.startLite("a");
+            cluster.simulation.sleep(ofSeconds(20));
+            assertThat(worker.ready().succeeded()).isTrue();
+            assertThat(reason(worker)).contains("no data member", "hold-isolated=false");
+
+            List<Member> data = cluster.form("a");
+            cluster.awaitReady(List.of(worker));
+            data.forEach(Member::kill);
+            cluster.simulation.sleep(ofSeconds(20));
+
+            assertThat(kinds(worker)).contains(Kind.NO_DATA_MEMBERS);
+            assertThat(isReady(worker)).isTrue();
+        });
+    }
+
+    @Test
+    void earlierDefaultsKeepTheirLimitsButGiveTheReason() {
+        run(cluster -> {
+            cluster.shared.setDefaults("0.6");
+            cluster.awaitReady(cluster.startAll("a"));
+            Member wrong = cluster.start("b");
+            Member worker = cluster.startLite("b");
+            cluster.simulation.sleep(ofSeconds(25));
+
+            assertThat(reason(wrong)).contains("another secret");
+            assertThat(isReady(worker)).isTrue();
+            cluster.awaitReady(List.of(wrong));
+        });
+    }
+
+    private void run(Consumer<Cluster> body) {
+        Simulation.run(1, simulation -> body.accept(new Cluster(simulation)));
+    }
+
+    private String write(String file, String secrets) {
+        List<String> lines = secrets.chars()
+                .mapToObj(letter -> ("0123456789abcde" + (char) letter).repeat(4))
+                .toList();
+        try {
+            return Files.write(directory.resolve(file), lines).toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Problem> problems(Member member) {
+        return Health.problems(Objects.requireNonNull(member.node()));
+    }
+
+    private static List<Kind> kinds(Member member) {
+        return problems(member).stream().map(Problem::kind).toList();
+    }
+
+    private static String reason(Member member) {
+        return problems(member).stream()
+                .filter(problem -> problem.kind() == Kind.START_HELD)
+                .map(Problem::message)
+                .collect(Collectors.joining());
+    }
+
+    private static boolean isReady(Member member) {
+        return member.ready().succeeded() && Health.isReady(problems(member));
+    }
+
+    /** As in Kubernetes, each process has a new address, and one name lists the data members. */
+    private final class Cluster {
+        final Simulation simulation;
+        final List<Member> listed = new ArrayList<>();
+        final GossipNodeOptions shared = new GossipNodeOptions()
+                .setDefaults("0.7")
+                .setStartHold(StartHold.SEEDS)
+                .setExpectedMembers(3)
+                .addSeedNode("members.test:7280");
+        private int hosts;
+
+        Cluster(Simulation simulation) {
+            this.simulation = simulation;
+            simulation
+                    .nameServer()
+                    .put(
+                            "members.test",
+                            () -> listed.stream()
+                                    .filter(member -> !member.hasEnded())
+                                    .map(Member::host)
+                                    .toList());
+        }
+
+        Host newHost() {
+            return simulation.addHost("m" + hosts++);
+        }
+
+        GossipNodeOptions options(String secrets) {
+            return new GossipNodeOptions(shared).setSecretFile(secrets.isEmpty() ? null : write(secrets, secrets));
+        }
+
+        Member start(String secrets) {
+            Member member = newHost().start(options(secrets));
+            listed.add(member);
+            return member;
+        }
+
+        List<Member> startAll(String... secrets) {
+            return Stream.of(secrets).map(this::start).toList();
+        }
+
+        Member startLite(String secrets) {
+            return newHost().start(options(secrets).setLiteMember(true));
+        }
+
+        void stop(Member member) {
+            simulation.await(member.stop());
+        }
+
+        /** Starts three members, and gives them a session and a counter. */
+        List<Member> form(String secrets) {
+            List<Member> members = startAll(secrets, secrets, secrets);
+            awaitReady(members);
+            simulation.await(members.get(0)
+                    .call(vertx ->
+                            vertx.sharedData().getAsyncMap(SESSIONS).compose(map -> map.put("session", "user"))));
+            assertThat(increment(members.get(0))).isEqualTo(1);
+            return members;
+        }
+
+        void awaitReady(List<Member> members) {
+            for (int i = 0; i < 400 && !members.stream().allMatch(WrongSecretTest::isReady); i++) {
+                simulation.sleep(ofMillis(50));
+            }
+            assertThat(members).as(() -> simulation.timeline().toString()).allMatch(WrongSecretTest::isReady);
+        }
+
+        /** A member that has been ready is never held again, so one check covers the whole time. */
+        void assertHeldAfter(int seconds, List<Member> members) {
+            simulation.sleep(ofSeconds(seconds));
+            for (Member member : members) {
+                assertThat(reason(member)).contains("another secret", "hold-isolated", "start-hold=members");
+                assertThat(kinds(member)).noneMatch(Kind::needsRestart);
+                assertThat(simulation
+                                .await(member.call(
+                                        vertx -> ConsistentData.of(vertx).status()))
+                                .group())
+                        .isNull();
+            }
+        }
+
+        void assertReadyWithData(Member member) {
+            awaitReady(List.of(member));
+            Future<Integer> sessions = member.call(
+                    vertx -> vertx.sharedData().getAsyncMap(SESSIONS).compose(AsyncMap::size));
+            assertThat(simulation.await(sessions)).isEqualTo(1);
+            assertThat(increment(member)).isEqualTo(2);
+        }
+
+        private long increment(Member member) {
+            return simulation.await(member.call(
+                    vertx -> vertx.sharedData().getCounter("counter").compose(Counter::incrementAndGet)));
+        }
+    }
+}
