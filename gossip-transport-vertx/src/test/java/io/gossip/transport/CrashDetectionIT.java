@@ -24,8 +24,8 @@ class CrashDetectionIT {
     @Test
     void detectsKilledProcessButNotFrozenOne() throws Exception {
         try (NodeFixture nodes = new NodeFixture(new UdpTransport(), GossipAddress.parse(ANY_PORT))) {
-            GossipNode first = nodes.start("a");
-            GossipNode[] observers = {first, nodes.start("m", first), nodes.start("z", first)};
+            GossipNode first = nodes.start(observer("a"));
+            GossipNode[] observers = {first, nodes.start(observer("m", first)), nodes.start(observer("z", first))};
             String seedNode = first.listenAddress().toString();
             try (NodeProcess frozen = NodeProcess.start("frozen", ANY_PORT, seedNode);
                     NodeProcess killed = NodeProcess.start("killed", ANY_PORT, seedNode)) {
@@ -57,10 +57,8 @@ class CrashDetectionIT {
         String secrets = Files.writeString(directory.resolve("secrets"), "0123456789abcdef0123456789abcdef")
                 .toString();
         try (NodeFixture nodes = new NodeFixture(new UdpTransport(), GossipAddress.parse(ANY_PORT))) {
-            GossipNode first = nodes.start(nodes.options("a").setSecretFile(secrets));
-            GossipNode[] observers = {
-                first, nodes.start(nodes.options("m", first).setSecretFile(secrets))
-            };
+            GossipNode first = nodes.start(observer("a").setSecretFile(secrets));
+            GossipNode[] observers = {first, nodes.start(observer("m", first).setSecretFile(secrets))};
             try (NodeProcess killed =
                     NodeProcess.start("killed", ANY_PORT, first.listenAddress().toString(), secrets)) {
                 NodeIdentity dead = untilAllSee(nodes, observers, "killed");
@@ -70,6 +68,17 @@ class CrashDetectionIT {
                 }
             }
         }
+    }
+
+    /** With the default intervals, phi needs minutes. With the fixture's, it needs 12 s, which the start of a process can exceed. */
+    private static GossipNodeOptions observer(String nodeId, GossipNode... seedNodes) {
+        return new GossipNodeOptions()
+                .setNodeId(nodeId)
+                .setListenAddress(ANY_PORT)
+                .setSeedNodes(Arrays.stream(seedNodes)
+                        .map(node -> node.listenAddress().toString())
+                        .toList())
+                .setPhiThreshold(1_000);
     }
 
     private static NodeIdentity untilAllSee(NodeFixture nodes, GossipNode[] observers, String nodeId) {
