@@ -12,6 +12,12 @@ public interface HeldLock {
     void release();
 
     /**
+     * Releases the lock of a holder that this member has stopped. A singleton is stopped before its lease ends, so without contact to
+     * the group, this counts as a loss for the {@link WaitLimit}.
+     */
+    void surrender();
+
+    /**
      * {@return a future that completes when the lease expires or the session ends} On a running member, that precedes
      * the next grant.
      */

@@ -200,11 +200,15 @@ public final class LockAcquireReleaseTracker {
         }
 
         @Override
-        public void release() {
-            // A singleton stops before its lease ends.
-            if (isWatched && held.contains(this) && !(client.isResponsive() && lease.isFresh())) {
+        public void surrender() {
+            if (held.contains(this) && !(client.isResponsive() && lease.isFresh())) {
                 client.lockLost();
             }
+            release();
+        }
+
+        @Override
+        public void release() {
             lostInUse.remove(this);
             releaseInGroup();
         }

@@ -292,7 +292,7 @@ final class SingletonCandidate {
             return;
         }
         term = null;
-        ended.lock.release();
+        ended.lock.surrender();
         idleSinceNanos = environment.nanoTime();
         if (isClosing) {
             close();

@@ -100,7 +100,7 @@ class WaitLimitTest extends SimulatedGroupTestBase {
         world.partition(List.of(client));
         world.run(cutOffMillis);
         if (releases) {
-            lock.release();
+            lock.surrender();
         }
         assertThat(waits(client)).isFalse();
 
@@ -109,6 +109,21 @@ class WaitLimitTest extends SimulatedGroupTestBase {
         world.partition(List.of(client));
 
         assertThat(waits(client)).isEqualTo(releases);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, true", "6000, false"})
+    void aMemberWaitsInAnOutageIfItHasReleasedItsLockInTime(long cutOffMillis, boolean isInTime) {
+        Machine client = startClient(LEASE_MILLIS);
+        HeldLock lock = await(client.member.acquire("lock", 1_000));
+        CompletableFuture<Void> lost = lock.lost();
+        world.partition(List.of(client));
+        world.run(cutOffMillis);
+
+        lock.release();
+
+        assertThat(lost.isDone()).isNotEqualTo(isInTime);
+        assertThat(waits(client)).isEqualTo(isInTime);
     }
 
     private boolean waits(Machine client) {
