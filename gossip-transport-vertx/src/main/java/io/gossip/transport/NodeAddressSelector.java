@@ -18,12 +18,15 @@ import io.vertx.core.Future;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +39,8 @@ final class NodeAddressSelector {
     private static final GossipAddress DEFAULT = GossipAddress.parse(GossipNodeOptions.DEFAULT_LISTEN_ADDRESS);
 
     /**
-     * A slow name server must not block the start. The address is then chosen from the routes, which fails only if they are
-     * ambiguous.
+     * A slow name server must not block the start. The address is then chosen from the routes, and if that fails, once more
+     * when the resolver has responded or given up.
      */
     private static final long CHOICE_TIMEOUT_MILLIS = 5_000;
 
@@ -58,6 +61,9 @@ final class NodeAddressSelector {
     private List<GossipAddress> localRange = List.of();
     private List<String> warnings = List.of();
     private boolean isDualStack;
+
+    /** The lookups that have outlasted their timeout. */
+    private final Map<String, Future<List<byte[]>>> slowLookups = new HashMap<>();
 
     /** The seed addresses against which the choice was last checked; null if it needs no further check. */
     private @Nullable Set<GossipAddress> evidence;
@@ -160,10 +166,18 @@ final class NodeAddressSelector {
                     .map(address -> List.of(address));
         }
         isAutomatic = true;
-        return choose().map(choice -> {
+        return patiently(this::choose).map(choice -> {
             reason = choice.reason();
             return choice.addresses();
         });
+    }
+
+    /** Repeats a choice that has failed without the results of slow lookups, when they have ended. */
+    private Future<Choice> patiently(Supplier<Future<Choice>> choice) {
+        return choice.get()
+                .recover(failure -> slowLookups.isEmpty()
+                        ? Future.failedFuture(failure)
+                        : Future.join(List.copyOf(slowLookups.values())).transform(ended -> choice.get()));
     }
 
     private Future<Choice> choose() {
@@ -241,10 +255,10 @@ final class NodeAddressSelector {
             return Future.succeededFuture(bound);
         }
         isAutomatic = true;
-        return rules().compose(rules -> {
+        return patiently(() -> rules().compose(rules -> {
                     evidence = hints.clusterHost() == null ? Set.copyOf(rules.seedAddresses()) : null;
                     return Workers.IO.call(context.vertxContext(), () -> rules.advertise(bound));
-                })
+                }))
                 .map(choice -> {
                     reason = choice.reason();
                     return choice.addresses().get(0);
@@ -297,9 +311,14 @@ final class NodeAddressSelector {
         }
         // A slow lookup of this name must not open the node to the network.
         boolean isLocalhost = seed.host().toLowerCase(Locale.ROOT).equals("localhost");
-        return network.resolver()
-                .resolve(seed.host())
-                .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+        Future<List<byte[]>> slow = slowLookups.get(seed.host());
+        Future<List<byte[]>> lookup = slow != null ? slow : network.resolver().resolve(seed.host());
+        return lookup.timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+                .andThen(timed -> {
+                    if (!lookup.isComplete()) {
+                        slowLookups.put(seed.host(), lookup);
+                    }
+                })
                 .otherwise(isLocalhost ? List.of(DEFAULT.ip()) : List.of())
                 .map(ips -> new Seed(
                         seed.toString(),

@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -272,6 +273,16 @@ class NodeAddressSelectorTest {
     }
 
     @Test
+    @Tag("slow")
+    void awaitsASlowLookupIfTheRoutesAreAmbiguous() {
+        routes = new FakeNetworkRoutes().with("10.1.0.7", "10.1.").with("192.168.0.7", "192.168.");
+        assertThat(Waiting.failure(start(seeded("unknown:7280"), MANAGER))).hasMessageContaining("192.168.0.7");
+
+        assertThat(Waiting.result(start(seeded("slow:7280"), MANAGER)).listenAddress())
+                .hasToString("10.1.0.7:7280");
+    }
+
+    @Test
     void warnsIfASeedNameLaterContradictsItsChoice() {
         List<String> logged = warningsWith("has chosen", warnings -> {
             Waiting.result(start(seeded("late:7280").setSeedRefreshMillis(10), MANAGER));
@@ -397,11 +408,13 @@ class NodeAddressSelectorTest {
     }
 
     private Future<GossipNode> start(GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
-        HostResolver resolver = host -> names.containsKey(host)
+        HostResolver quick = host -> names.containsKey(host)
                 ? Future.succeededFuture(names.getOrDefault(host, List.of()).stream()
                         .map(ip -> FakeNetworkRoutes.ip(ip).getAddress())
                         .toList())
                 : Future.failedFuture(new UnknownHostException(host));
+        HostResolver resolver = host ->
+                host.equals("slow") ? vertx.timer(5_500).compose(due -> quick.resolve("members")) : quick.resolve(host);
         NodeEventLoopContext context = NodeEventLoopContext.create(vertx, System::nanoTime);
         NodeStarter start = new NodeStarter(
                 context,

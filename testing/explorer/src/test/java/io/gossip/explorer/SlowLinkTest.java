@@ -124,4 +124,21 @@ class SlowLinkTest {
             assertThat(cluster.add(0, 1)).isOne();
         });
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_400, 2_000})
+    void connectionsAndElectionsAdaptToARoundTripBeyondTheirTimeouts(int roundTripMillis) {
+        DurableCluster.run(cluster -> {
+            cluster.options.setDefaults("0.7");
+            for (int host = 0; host < 3; host++) {
+                cluster.simulation.network().delay(cluster.host(host), ofMillis(roundTripMillis / 4));
+            }
+            cluster.start(0, 1, 2);
+
+            for (int i = 1; i <= 9; i++) {
+                long count = cluster.call(i % 3, data -> data.counter("c").addAndGet(1));
+                assertThat(count).isEqualTo(i);
+            }
+        });
+    }
 }

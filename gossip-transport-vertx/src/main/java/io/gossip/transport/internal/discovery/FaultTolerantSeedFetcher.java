@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls a {@link SeedSource}, and shields the node from its failures. Confined to the node's context. */
 public final class FaultTolerantSeedFetcher {
-    /** A documented limit of one call. The member keeps its previous seeds, and asks again. */
+    /** A documented limit of one call. The member then goes on with its previous seeds, but a late result still counts. */
     static final long TIMEOUT_MILLIS = 10_000;
 
     static final int MAX_SEEDS = 1_000;
@@ -31,6 +31,8 @@ public final class FaultTolerantSeedFetcher {
     private final TimerScheduler timers;
     private final Logger logger;
     private List<HostPort> latest = List.of();
+    private long calls;
+    private long latestCall;
     private boolean isFailing;
     private boolean hasMalformed;
 
@@ -65,16 +67,25 @@ public final class FaultTolerantSeedFetcher {
 
     /** {@return the new seeds, or the previous ones if the source failed} The future never fails. */
     public Future<List<HostPort>> refresh() {
-        Promise<List<String>> result = Promise.promise();
+        long call = ++calls;
+        Promise<List<HostPort>> result = Promise.promise();
         TimerHandle timer = timers.setTimer(
                 TIMEOUT_MILLIS,
                 () -> result.tryFail(new TimeoutException(
                         "the SeedSource did not complete its future within " + TIMEOUT_MILLIS / 1_000 + " s")));
-        source.get().onSuccess(result::tryComplete).onFailure(result::tryFail);
-        return result.future().map(this::parse).transform(parsed -> {
+        source.get()
+                .map(this::parse)
+                .onSuccess(seeds -> {
+                    if (call > latestCall) {
+                        latestCall = call;
+                        latest = seeds;
+                    }
+                    result.tryComplete(seeds);
+                })
+                .onFailure(result::tryFail);
+        return result.future().transform(parsed -> {
             timer.cancel();
             if (parsed.succeeded()) {
-                latest = parsed.result();
                 if (isFailing) {
                     logger.log(Level.INFO, "The seed source works again");
                 }

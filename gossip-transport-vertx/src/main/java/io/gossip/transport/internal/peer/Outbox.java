@@ -33,7 +33,7 @@ final class Outbox {
     /** How long an acknowledgement is trusted: the time until the next one, and three retransmissions of one segment. */
     private static final long TRUST_NANOS = Acknowledger.INTERVAL_NANOS + TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    /** How long the greeting may take, and how long a member that does not acknowledge may be silent. */
+    /** How long a member that does not acknowledge may be silent. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /**
@@ -110,14 +110,16 @@ final class Outbox {
         long establishedNanos;
         private final List<byte[]> waiting = new ArrayList<>();
         private long waitingBytes;
-        private long dueNanos = nanoTime.getAsLong() + SILENCE_NANOS + (isSecured ? HANDSHAKE_NANOS : 0);
+        private long dueNanos;
 
         Link(int port, boolean isAcknowledged) {
             this.isAcknowledged = isAcknowledged;
-            this.connection = network.dial(
-                    GossipAddress.of(target.gossipAddress().ip(), port),
-                    isAcknowledged ? Purpose.ACKNOWLEDGED_CHANNEL : Purpose.CHANNEL,
-                    this);
+            GossipAddress address = GossipAddress.of(target.gossipAddress().ip(), port);
+            // One round trip connects, and another carries the greeting.
+            long openingNanos = 2 * TimeUnit.MILLISECONDS.toNanos(network.roundTripLimitMillis(address));
+            this.dueNanos = nanoTime.getAsLong() + openingNanos + (isSecured ? HANDSHAKE_NANOS : 0);
+            this.connection =
+                    network.dial(address, isAcknowledged ? Purpose.ACKNOWLEDGED_CHANNEL : Purpose.CHANNEL, this);
         }
 
         boolean isOverdue() {

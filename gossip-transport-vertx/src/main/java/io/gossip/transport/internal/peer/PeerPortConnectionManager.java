@@ -10,6 +10,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -39,12 +40,6 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
      */
     private static final int MAX_ACCEPTED = 256;
 
-    /**
-     * Shorter than the connect timeout of any operating system. The kernel accepts for a slow or paused process, and callers try
-     * again. It limits the supported round trip.
-     */
-    private static final int CONNECT_MILLIS = 1_000;
-
     /** It frees the connection of a client that does not identify itself. A member that was paused connects again. */
     private static final long GREETING_SECONDS = 10;
 
@@ -64,6 +59,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
     private final Environment environment;
     private final NodeIdentity self;
     private final ConnectionSecurity security;
+    private final ConnectTimeouts timeouts;
     private @Nullable Channel serverChannel;
     private @Nullable Function<PeerPortConnectionHandle, PeerPortConnectionHandle.Listener> acceptor;
     private @Nullable BestEffortPeerChannel messages;
@@ -76,6 +72,8 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
         this.environment = Environment.of(context.vertx());
         this.self = self;
         this.security = security;
+        this.timeouts =
+                new ConnectTimeouts(environment::nanoTime, target -> connectOnly(target, ConnectTimeouts.MAX_MILLIS));
     }
 
     /** Binds the port on the event loop of the current context. Port 0 binds any free port. */
@@ -96,7 +94,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
                     }
                 })
                 .bind(socketAddress(address))
-                .addListener((io.netty.channel.ChannelFuture bound) -> {
+                .addListener((ChannelFuture bound) -> {
                     if (bound.isSuccess()) {
                         port.serverChannel = bound.channel();
                         opened.complete(port);
@@ -239,41 +237,49 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
 
     @Override
     public void knock(GossipAddress target, Consumer<Boolean> notSilent) {
-        client().handler(new ChannelInboundHandlerAdapter())
-                .connect(socketAddress(target))
-                .addListener((io.netty.channel.ChannelFuture attempt) -> {
-                    if (attempt.isSuccess()) {
-                        attempt.channel().close();
-                    }
-                    boolean lacksResources =
-                            attempt.cause() instanceof BindException || attempt.cause() instanceof ChannelException;
-                    if (attempt.isSuccess()
-                            || NettyPeerPortConnection.isConnectionRefused(attempt.cause())
-                            || lacksResources) {
-                        context.runOnContext(ignored -> notSilent.accept(attempt.isSuccess()));
-                    }
-                });
+        connectOnly(target, timeouts.millis(target)).addListener((ChannelFuture attempt) -> {
+            if (attempt.isSuccess()) {
+                attempt.channel().close();
+            }
+            boolean lacksResources =
+                    attempt.cause() instanceof BindException || attempt.cause() instanceof ChannelException;
+            if (attempt.isSuccess() || NettyPeerPortConnection.isConnectionRefused(attempt.cause()) || lacksResources) {
+                context.runOnContext(ignored -> notSilent.accept(attempt.isSuccess()));
+            }
+        });
     }
 
-    private Bootstrap client() {
+    private ChannelFuture connectOnly(GossipAddress target, int timeoutMillis) {
+        return client(timeoutMillis).handler(new ChannelInboundHandlerAdapter()).connect(socketAddress(target));
+    }
+
+    /** {@return the time that one round trip to an address gets} */
+    long roundTripLimitMillis(GossipAddress target) {
+        return timeouts.millis(target);
+    }
+
+    private Bootstrap client(int timeoutMillis) {
         return new Bootstrap()
                 .group(context.eventLoop())
                 .channelFactory(context.tcpChannelFactory())
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis);
     }
 
     private NettyPeerPortConnection open(
             NettyPeerPortConnection connection, GossipAddress target, PeerIdentityFrame.Purpose purpose) {
-        client().option(ChannelOption.SO_KEEPALIVE, true)
+        ChannelFuture attempt = client(timeouts.millis(target))
+                .option(ChannelOption.SO_KEEPALIVE, true)
                 .handler(connection.initializer(security))
-                .connect(socketAddress(target))
-                .addListener(connected -> connection.attempted(connected.cause(), purpose));
+                .connect(socketAddress(target));
+        timeouts.observe(target, attempt);
+        attempt.addListener(connected -> connection.attempted(connected.cause(), purpose));
         return connection;
     }
 
     /** Closes the port, which becomes free in the next iteration of the event loop. */
     @Override
     public void close() {
+        timeouts.close();
         acceptor = null;
         streams = null;
         if (messages != null) {

@@ -273,6 +273,22 @@ class PeriodicSeedRefresherTest {
         assertThat(logger.lines).singleElement().asString().contains("WARNING", "10.0.0.7:0");
     }
 
+    @Test
+    void usesTheResultsOfASourceThatIsAlwaysLateUnlessThereIsANewerOne() {
+        Promise<List<String>> older = Promise.promise();
+        Promise<List<String>> newer = Promise.promise();
+        supply(List.of(
+                older.future(), newer.future(), Promise.<List<String>>promise().future()));
+        refresh(60_000).start(reported::add);
+        delaysOfNext(3);
+
+        newer.complete(List.of("10.0.0.8:1"));
+        older.complete(List.of("10.0.0.7:1"));
+        delaysOfNext(2);
+
+        assertThat(reported).last().isEqualTo(Set.of(address("10.0.0.8:1")));
+    }
+
     private void supply(List<Future<List<String>>> results) {
         seedPoller = new FaultTolerantSeedFetcher(results.iterator()::next, timers, logger);
     }
