@@ -843,6 +843,18 @@
   </build>
 
   <profiles>
+    <!-- The scripts in .ci choose this option for the machine. -->
+    <profile>
+      <id>ci-jvm</id>
+      <activation>
+        <property>
+          <name>env.CI_JVM_OPTION</name>
+        </property>
+      </activation>
+      <properties>
+        <argLine>${env.CI_JVM_OPTION}</argLine>
+      </properties>
+    </profile>
     <!--
       `mvn -Plint` runs the Java linters, and every warning fails. They need JDK 17: each JDK adds warnings, and Error Prone and
       the formatter use the compiler's internals. A user's build therefore runs none of them.

@@ -6,8 +6,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A JVM that runs one random scenario after the other. Simulations cannot overlap within a JVM, so each core needs one. */
@@ -24,19 +28,24 @@ final class Worker implements AutoCloseable {
     private Process start() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         try {
-            return new ProcessBuilder(
-                            java,
-                            "-ea",
-                            "-Xmx1g",
-                            "-Xmn256m",
-                            "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=" + (isShortLived ? 1 : 4),
-                            "-XX:-OmitStackTraceInFastThrow", // else the text of an exception would depend on the JIT
-                            // compiler
-                            "-Dslf4j.internal.verbosity=ERROR",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Worker.class.getName())
+            List<String> command = new ArrayList<>(List.of(java));
+            ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                    .filter(option -> option.endsWith("HugePages"))
+                    .forEach(command::add);
+            Collections.addAll(
+                    command,
+                    "-ea",
+                    "-Xmx1g",
+                    "-Xmn256m",
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=" + (isShortLived ? 1 : 4),
+                    "-XX:-OmitStackTraceInFastThrow", // else the text of an exception would depend on the JIT
+                    // compiler
+                    "-Dslf4j.internal.verbosity=ERROR",
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    Worker.class.getName());
+            return new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
         } catch (IOException e) {
