@@ -2,11 +2,11 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
-import static io.gossip.explorer.Expect.violates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.check.Verdict;
 import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Hold;
@@ -38,13 +38,22 @@ class ExemptionScenarioTest {
         assertThat(outcome.history().groups).hasSize(1);
     }
 
-    /** A known limit of suspended machines. The rule excuses a stop that begins during the overlap, but not one that is under way. */
+    private static Outcome excused(Scenario scenario, Checker checker, Reason reason) {
+        Outcome outcome = passes(scenario, checker);
+        assertThat(outcome.verdict(checker).forgiven().keySet())
+                .extracting(Verdict.Pardon::reason)
+                .contains(reason);
+        return outcome;
+    }
+
+    /** A known limit of suspended machines. */
     @Test
     void aSingletonThatIsStillStoppingASecondAfterItsSuspendOverlapsWithTheNext() {
         List<Hold> late = singletons(passes(suspendedSingleton(3_000), Checker.EXCLUSION));
         long delayMillis = (long) (late.get(0).stopping - late.get(1).from);
 
-        List<Hold> early = singletons(violates(suspendedSingleton(3_000 - delayMillis - 50), Checker.EXCLUSION));
+        List<Hold> early = singletons(excused(
+                suspendedSingleton(3_000 - delayMillis - 50), Checker.EXCLUSION, Reason.STOPPING_AFTER_SUSPEND));
 
         assertThat(early.get(1).from).isBetween(early.get(0).stopping, early.get(0).released);
         assertThat(early.get(1).token).isGreaterThan(early.get(0).token);
@@ -77,9 +86,8 @@ class ExemptionScenarioTest {
                 .delay(2, 100, 2_000)
                 .start(2);
 
-        Outcome outcome = violates(scenario, Checker.CERTAIN_ENDS);
+        Outcome outcome = excused(scenario, Checker.CERTAIN_ENDS, Reason.LOWER_GENERATION);
 
-        assertThat(outcome.violated()).containsOnly(Checker.CERTAIN_ENDS);
         assertThat(outcome.history().groups).hasSize(1);
     }
 
@@ -91,25 +99,22 @@ class ExemptionScenarioTest {
                 .with(Trait.FULL_WORKLOAD)
                 .startAll()
                 .fill(1, 300)
-                .delay(2, 45, 60_000)
-                .delay(3, 725, 30_000)
-                .sleep(8_000)
-                .start(4)
-                .sleep(1_600)
-                .delay(4, 525, 5_700)
-                .awaitReady(4)
-                .sleep(20_000);
+                .delay(2, 45, 40_000)
+                .cut(1, 3, 40_000)
+                .sleep(16_000);
+        for (int i = 0; i < 15; i++) {
+            scenario = scenario.delay(3, 1, 500).sleep(1_000); // each event raises the clients' rate
+        }
 
-        Outcome outcome = violates(scenario.with(Trait.SMALL_DATAGRAMS), Checker.EVENT_BUS);
+        Outcome outcome = excused(scenario.with(Trait.SMALL_DATAGRAMS), Checker.EVENT_BUS, Reason.BEHIND_FALLBACK);
 
-        assertThat(outcome.violated()).isSubsetOf(Checker.EVENT_BUS, Checker.KEYED_REQUESTS, Checker.AVAILABILITY);
         assertThat(outcome.history().probes)
                 .flatMap(Probe::problems)
                 .contains("gossip_fallback", "unconfirmed_registrations");
         passes(scenario, Checker.EVENT_BUS);
     }
 
-    /** A known limit of suspended machines. The rule deducts a suspend from a timeout, but not from the wait before it. */
+    /** A known limit of suspended machines. */
     @Test
     void aSuspendProlongsTheWaitForTheFirstBootstrap() {
         Scenario scenario = Scenario.of(1, 3, Seeds.NAME)
@@ -120,10 +125,10 @@ class ExemptionScenarioTest {
                 .suspend(1, 30_000)
                 .sleep(160_000);
 
-        assertThat(violates(scenario, Checker.LATENCY).violated()).containsOnly(Checker.LATENCY);
+        excused(scenario, Checker.LATENCY, Reason.SUSPENDED_WAIT);
     }
 
-    /** A known limit of the bootstrap. The rule asks for a copy of the first group, which has never had an entry. */
+    /** A known limit of the bootstrap. */
     @Test
     void aPairWhoseBootstrapWasInterruptedReplacesItsFirstGroupAtOnce() {
         Scenario scenario = Scenario.of(1700183, 2, Seeds.FIRST)
@@ -138,15 +143,14 @@ class ExemptionScenarioTest {
                 .stop(2)
                 .awaitEnd(2);
 
-        Outcome outcome = violates(scenario, Checker.SUCCESSION);
+        Outcome outcome = excused(scenario, Checker.SUCCESSION, Reason.NEVER_LED);
 
-        assertThat(outcome.violated()).containsOnly(Checker.SUCCESSION);
         assertThat(List.copyOf(outcome.history().groups.values()).get(0).voters.values())
                 .isNotEmpty()
                 .allMatch(voters -> voters.leader() == null);
     }
 
-    /** A known limit of direct probes. The rule excuses the failed requests only if, as here, the partition also hid the ended member. */
+    /** A known limit of direct probes. */
     @Test
     void theLastHeartbeatsOfAMemberThatEndedYoungAttractRequestsAfterAPartition() {
         Scenario scenario = Scenario.of(7, 3, Seeds.ALL)

@@ -104,10 +104,13 @@ final class BusRules {
     }
 
     private static @Nullable Reason forLink(BusMessage message, Life receiver, Exemptions exemptions) {
-        return exemptions
-                        .faults()
-                        .isBroken(message.life, receiver, message.sent, message.sent + TRANSIT_MILLIS, fault -> true)
-                ? Reason.CUT_OFF
-                : Reason.STRANGERS.when(exemptions.joins.areStrangers(message.life, receiver, message.sent));
+        double due = message.sent + TRANSIT_MILLIS;
+        if (exemptions.faults().isBroken(message.life, receiver, message.sent, due, fault -> true)) {
+            return Reason.CUT_OFF;
+        }
+        return exemptions.joins.areStrangers(message.life, receiver, message.sent)
+                ? Reason.STRANGERS
+                : Reason.BEHIND_FALLBACK.when(
+                        exemptions.gossip.isBehindFallback(message.life, receiver, message.sent, due));
     }
 }

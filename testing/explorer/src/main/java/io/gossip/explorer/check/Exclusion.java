@@ -74,9 +74,20 @@ final class Exclusion {
                 .faults()
                 .frozenMillis(
                         List.of(first.life, second.life), Action::freezesApplication, second.from, to, THAW_MILLIS);
-        return frozen + ROUNDING_MILLIS >= to - second.from
-                ? Reason.FROZEN
+        if (frozen + ROUNDING_MILLIS >= to - second.from) {
+            return Reason.FROZEN;
+        }
+        return first.stopping <= second.from && stopsAfterSuspend(history, first)
+                ? Reason.STOPPING_AFTER_SUSPEND
                 : forTwoGroups(history, exemptions, first, second);
+    }
+
+    private static boolean stopsAfterSuspend(History history, Hold hold) {
+        return history.disturbances.stream()
+                .anyMatch(fault -> fault.step().action() == Action.SUSPEND
+                        && fault.hits(hold.life)
+                        && fault.to() >= hold.from
+                        && fault.overlaps(hold.stopping - THAW_MILLIS - ROUNDING_MILLIS, hold.stopping));
     }
 
     /** A frozen member learns of its grant late. The tokens of a new group begin at the wall clock of its leader. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * keep the rule. It names a fact of the run, and never a fault of the product. A report of the product can be a further condition, but never suffices.
  *
  * <p>{@link Faults} says who could reach whom, and {@link Groups} why a Raft group began or lost its majority. {@link SessionExemptions},
- * {@link JoinExemptions} and {@link ProgressExemptions} build on them. Their methods return the reason that applies, or null.
+ * {@link JoinExemptions}, {@link GossipExemptions} and {@link ProgressExemptions} build on them. Their methods return the reason that applies, or null.
  */
 public final class Exemptions {
     /** The facts that can excuse a {@link Harm}. */
@@ -34,6 +34,20 @@ public final class Exemptions {
         MEMBERS_CHANGED,
         /** A frozen application can neither finish an operation nor notice that its lock is lost. Fencing tokens cover the latter. */
         FROZEN,
+        /** A singleton began its {@code stop()} within a second of a suspend, which had used up the margin for it. */
+        STOPPING_AFTER_SUSPEND,
+        /** The monotonic clock that measures {@code bootstrap-wait} stood still. */
+        SUSPENDED_WAIT,
+        /** An earlier process at the member's address had a higher generation, and the observer had not seen the member live yet. */
+        LOWER_GENERATION,
+        /** With small datagrams on a slow link, a member's registrations were queued behind its entries of the gossip fallback. */
+        BEHIND_FALLBACK,
+        /** The consumer ended soon after its start, and a partition held its last heartbeats back until just before the request. */
+        LATE_HEARTBEATS,
+        /** The earlier group of two voters had lost one of them before it ever had a leader, so it had no data. */
+        NEVER_LED,
+        /** The member had a copy of a group that had lost its quorum for good, and kept it for the operator's choice. */
+        STRANDED,
         /** An operation needs the event loop of its node. This never excuses two holders. */
         NODE_STALLED,
         /** A member could not catch up after a pause, or after a step of its wall clock, which looks like a suspend. */
@@ -78,8 +92,7 @@ public final class Exemptions {
         COMPLETED_TWICE_BY_VERTX;
 
         /** {@return this reason if its fact holds, and otherwise null} */
-        @Nullable
-        Reason when(boolean holds) {
+        public @Nullable Reason when(boolean holds) {
             return holds ? this : null;
         }
     }
@@ -88,6 +101,7 @@ public final class Exemptions {
     final JoinExemptions joins;
     final SessionExemptions sessions;
     final Groups groups;
+    final GossipExemptions gossip;
     final ProgressExemptions progress;
 
     public Exemptions(History history) {
@@ -95,7 +109,8 @@ public final class Exemptions {
         joins = new JoinExemptions(history, faults);
         sessions = new SessionExemptions(history, faults, joins);
         groups = new Groups(history, faults, joins);
-        progress = new ProgressExemptions(history, faults, joins, groups);
+        gossip = new GossipExemptions(history, faults);
+        progress = new ProgressExemptions(history, faults, joins, groups, gossip);
     }
 
     Faults faults() {

@@ -113,7 +113,9 @@ final class ExpiryRules {
                         || (isConsistent && life.hasCrashed() && life.ended <= to))) {
             return Reason.CUT_OFF;
         }
-        if (members.stream().anyMatch(life -> exemptions.joins.areStrangers(life, reader, from))) {
+        if (members.stream()
+                .anyMatch(life -> exemptions.joins.areStrangers(life, reader, from)
+                        || exemptions.joins.areStrangers(life, writer, from))) {
             return Reason.STRANGERS;
         }
         return Reason.NOBODY_STAYED.when(

@@ -219,7 +219,7 @@ final class Faults {
                         || (fault.hits(other) && fault.from() <= other.ended));
     }
 
-    private static boolean hides(Step step) {
+    static boolean hides(Step step) {
         Action action = step.action();
         return SILENCING.contains(action)
                 || action == Action.CUT

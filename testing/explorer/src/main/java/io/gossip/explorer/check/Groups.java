@@ -86,6 +86,9 @@ final class Groups {
         }
         for (Group group : history.groups.values()) {
             if (hasMajority(group, member, from, to)) {
+                if (isStranded(member, group, to)) {
+                    return Reason.STRANDED;
+                }
                 if (!group.has(member, from)
                         && group.votersAt(from).all().stream()
                                 .anyMatch(voter -> joins.areStrangers(member, voter, from))) {
@@ -96,6 +99,16 @@ final class Groups {
             }
         }
         return Reason.NO_MAJORITY;
+    }
+
+    /** A learner can have the last copy of a group. It must follow a restart, but not a bootstrap, which knew nothing of its data. */
+    private static boolean isStranded(Life member, Group working, double time) {
+        Group own = member.groupAt(time);
+        return own != null
+                && !own.equals(working)
+                && working.parent == null
+                && own.copied.containsKey(member)
+                && isLost(own, time);
     }
 
     private boolean isLeaderImpaired(Life member, Group.Voters voters, double from, double to) {
@@ -291,6 +304,9 @@ final class Groups {
         if (history.recovery != null && Math.abs(time - history.recovery.operatorActed()) <= History.SAMPLE_MILLIS) {
             return Reason.OPERATOR;
         }
+        if (group.parent != null && isUnledPair(group.parent, time)) {
+            return Reason.NEVER_LED;
+        }
         if (group.parent != null) {
             GossipNodeOptions options = group.founder.options;
             double before = time - History.SAMPLE_MILLIS;
@@ -312,6 +328,14 @@ final class Groups {
             return history.hasDisks ? Reason.NEW_DIRECTORIES : Reason.NO_COPY_SURVIVED;
         }
         return forRival(group, keepers);
+    }
+
+    private static boolean isUnledPair(Group group, double time) {
+        return group.parent == null
+                && isLost(group, time)
+                && group.voters.values().stream()
+                        .allMatch(voters ->
+                                voters.leader() == null && voters.all().size() == 2);
     }
 
     private @Nullable Reason forRival(Group group, List<Life> keepers) {

@@ -26,8 +26,10 @@ final class ProgressExemptions {
     private final Faults faults;
     private final JoinExemptions joins;
     private final Groups groups;
+    private final GossipExemptions gossip;
 
-    ProgressExemptions(History history, Faults faults, JoinExemptions joins, Groups groups) {
+    ProgressExemptions(History history, Faults faults, JoinExemptions joins, Groups groups, GossipExemptions gossip) {
+        this.gossip = gossip;
         this.history = history;
         this.faults = faults;
         this.joins = joins;
@@ -75,8 +77,12 @@ final class ProgressExemptions {
             return null;
         }
         if (operation.kind == Operation.Kind.KEYED_REQUEST) {
-            return Reason.CUT_OFF.when(history.lives.stream()
-                    .anyMatch(owner -> owner.nodeId.equals(operation.owner) && isOutOfReach(life, owner, from, to)));
+            return history.lives.stream()
+                    .filter(owner -> owner.nodeId.equals(operation.owner))
+                    .map(owner -> forRequest(life, owner, from, to))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(null);
         }
         boolean hasPeer = history.dataLives().stream()
                 .anyMatch(other -> !other.equals(life)
@@ -84,6 +90,15 @@ final class ProgressExemptions {
                         && faults.areConnected(life, other, from, to)
                         && !joins.areStrangers(life, other, from));
         return Reason.CUT_OFF.when(!hasPeer && isCutOff(life, from, to));
+    }
+
+    private @Nullable Reason forRequest(Life sender, Life owner, double from, double to) {
+        if (isOutOfReach(sender, owner, from, to)) {
+            return Reason.CUT_OFF;
+        }
+        return gossip.hasLateHeartbeats(owner, sender, from)
+                ? Reason.LATE_HEARTBEATS
+                : Reason.BEHIND_FALLBACK.when(gossip.isBehindFallback(sender, owner, from, to));
     }
 
     private boolean hasAdaptedElection(@Nullable Group group, double from, double to) {
@@ -157,6 +172,9 @@ final class ProgressExemptions {
                 }
                 if (joins.areStrangers(sender, consumer, from)) {
                     return Reason.STRANGERS;
+                }
+                if (gossip.isBehindFallback(sender, consumer, from, to)) {
+                    return Reason.BEHIND_FALLBACK;
                 }
             }
         }

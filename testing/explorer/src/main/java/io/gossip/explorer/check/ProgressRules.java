@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.check;
 
+import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.scenario.Action;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The rules that say when operations must end, and when they must succeed. */
@@ -26,13 +29,16 @@ final class ProgressRules {
                 .forEach(operation -> served.merge(operation.life, operation.returned, Math::min));
         for (Operation operation : history.operations) {
             double end = Math.min(history.ended, Math.min(operation.returned, operation.life.leaving));
-            double start = Math.min(end, timedFrom(operation, served));
+            double start = Math.min(end, timedFrom(operation, served, 0));
             long limit = limitMillis(operation);
-            verdict.judge(
-                    end - start <= limit,
-                    Harm.DELAY,
-                    exemptions.progress.forDelay(operation.life, start, end, limit),
-                    operation::toString);
+            Reason reason = exemptions.progress.forDelay(operation.life, start, end, limit);
+            if (reason == null && end - start > limit) {
+                double suspended = exemptions
+                        .faults()
+                        .frozenMillis(List.of(operation.life), Action.SUSPEND::equals, operation.life.ready, end, 0);
+                reason = Reason.SUSPENDED_WAIT.when(end - timedFrom(operation, served, suspended) <= limit);
+            }
+            verdict.judge(end - start <= limit, Harm.DELAY, reason, operation::toString);
         }
         for (Life life : history.lives) {
             if (life.leaving < life.ended) {
@@ -61,7 +67,7 @@ final class ProgressRules {
      *
      * @param served when a leader first served each member
      */
-    private static double timedFrom(Operation operation, Map<Life, Double> served) {
+    private static double timedFrom(Operation operation, Map<Life, Double> served, double suspendedMillis) {
         Life life = operation.life;
         long waitMillis = life.options.getBootstrapWait().toMillis();
         if (waitMillis == 0 || !operation.kind.isConsistent() || operation.kind == Operation.Kind.LOCK) {
@@ -71,7 +77,7 @@ final class ProgressRules {
         if (!life.options.getOperationTimeout().isZero()) {
             joined = served.getOrDefault(life, History.NEVER);
         }
-        return Math.max(operation.invoked, Math.min(joined, life.ready + waitMillis));
+        return Math.max(operation.invoked, Math.min(joined, life.ready + waitMillis + suspendedMillis));
     }
 
     static Verdict checkAvailability(History history, Exemptions exemptions) {

@@ -72,6 +72,9 @@ public final class Life {
     /** The id of its node, once it is ready. */
     public String nodeId = "";
 
+    /** Whether an earlier process at its address had a higher generation. */
+    public boolean hasLowerGeneration;
+
     /** Its node id in Vert.x, once it is ready. */
     public String vertxId = "";
 

@@ -2,6 +2,7 @@
 package io.gossip.explorer.invariant;
 
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.check.Findings;
 import io.gossip.explorer.history.Life;
 
@@ -44,9 +45,10 @@ public final class LifeCycleInvariants {
 
     /** Notes whether an observer takes this process, which is running, for one that has certainly ended. */
     public void isJudged(Life observer, boolean asEnded, boolean hasLeft) {
-        findings.check(
+        findings.judge(
                 Checker.CERTAIN_ENDS,
                 hasLeft || !asEnded,
+                Reason.LOWER_GENERATION.when(life.hasLowerGeneration && !observer.met.containsKey(life)),
                 () -> observer + " is certain that " + life + " has ended, but it runs and has not left");
     }
 }

@@ -48,6 +48,7 @@ final class Monitor {
     private final Map<String, GroupInvariants> groups = new HashMap<>();
     private final Map<String, RaftWatch> watches = new HashMap<>();
     private final Map<Life, LifeCycleInvariants> lifeCycles = new HashMap<>();
+    private final Map<String, Long> highestGenerations = new HashMap<>();
     private final Map<String, Long> sessionsByValue = new HashMap<>();
 
     Monitor(Scenario scenario, Cluster cluster, History history, Findings findings) {
@@ -88,6 +89,9 @@ final class Monitor {
             if (self == null) {
                 continue;
             }
+            long generation = self.identity().generation();
+            application.life().hasLowerGeneration =
+                    generation < highestGenerations.merge(application.life().address, generation, Math::max);
             holds.sample(application, self.announces(VoterReadiness.HELD_KEY), running);
             LifeCycleInvariants lifeCycle = lifeCycle(application);
             if (application.life().ready != History.NEVER) {

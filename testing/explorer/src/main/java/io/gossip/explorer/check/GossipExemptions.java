@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.scenario.Action;
+import java.util.stream.Stream;
+
+/** When gossip gives a member a wrong picture of another, although their link works. Neither case applies to an ordinary scenario. */
+record GossipExemptions(History history, Faults faults) {
+    private static final int SMALL_DATAGRAM_BYTES = 1_500;
+
+    /** {@return whether the registrations of either member were queued behind its map entries} A reply needs those of the sender. */
+    boolean isBehindFallback(Life one, Life other, double from, double to) {
+        return !history.isOrdinary
+                && !one.equals(other)
+                && one.options.getMaxDatagramBytes() <= SMALL_DATAGRAM_BYTES
+                && history.disturbances.stream()
+                        .anyMatch(fault -> fault.step().action() == Action.DELAY
+                                && fault.overlaps(from, to)
+                                && (fault.hits(one) || fault.hits(other)))
+                && Stream.of(one, other)
+                        .anyMatch(life -> reports(life, "gossip_fallback", life.started, to + Faults.RECONNECT_MILLIS)
+                                && reports(life, "unconfirmed_registrations", from, to + Faults.RECONNECT_MILLIS));
+    }
+
+    private boolean reports(Life life, String problem, double from, double to) {
+        return history.probes.stream()
+                .anyMatch(probe -> probe.life().equals(life)
+                        && probe.time() >= from
+                        && probe.time() <= to
+                        && probe.problems().contains(problem));
+    }
+
+    /** {@return whether a member that crashed young may seem live, because a witness of its last heartbeats has only just reached the observer} */
+    boolean hasLateHeartbeats(Life ended, Life observer, double time) {
+        return !history.isOrdinary
+                && ended.hasCrashed()
+                && ended.ended <= time
+                && ended.ended - ended.started <= Checker.SETTLE_MILLIS
+                && history.lives.stream()
+                        .anyMatch(witness -> !witness.equals(ended)
+                                && !witness.equals(observer)
+                                && witness.met.containsKey(ended)
+                                && witness.runsWithin(time - Checker.SETTLE_MILLIS, time)
+                                && faults.isBroken(
+                                        observer,
+                                        witness,
+                                        time,
+                                        time,
+                                        fault -> Faults.hides(fault.step())
+                                                && fault.from()
+                                                        <= Math.max(
+                                                                observer.started, ended.ended + Faults.RECONNECT_MILLIS)
+                                                && fault.to() >= ended.ended
+                                                && fault.to() <= time));
+    }
+}

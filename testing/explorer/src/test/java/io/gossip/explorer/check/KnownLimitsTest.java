@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import static io.gossip.explorer.history.Operation.Kind.MAP_PUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.CacheCall;
+import io.gossip.explorer.history.CacheCall.Method;
+import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.Hold;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Life.Ending;
+import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.history.Probe;
+import io.gossip.explorer.invariant.LifeCycleInvariants;
+import io.gossip.explorer.scenario.Action;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The exemptions for known limits of the product. Each checker fails just outside its exemption. */
+class KnownLimitsTest extends ForgedHistory {
+    @Test
+    void aStopUnderWayOverlapsOnlyIfItBeganWithinASecondOfASuspend() {
+        Hold stopping = hold(one, 1, 40, 54.2);
+        hold(two, 2, 54.1, 60);
+        stopping.stopping = 54_000;
+        disturb(Action.PAUSE, 1, 0, 50, 3);
+        assertFails(Checker.EXCLUSION);
+        disturb(Action.SUSPEND, 1, 0, 50, 3);
+        assertExcused(Checker.EXCLUSION, Reason.STOPPING_AFTER_SUSPEND);
+        stopping.stopping++;
+        assertFails(Checker.EXCLUSION);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 0", "false, false, 1", "true, true, 1"})
+    void aLowerGenerationLooksEndedOnlyUntilItIsSeenLive(boolean isLower, boolean wasSeen, int violations) {
+        Findings findings = new Findings(() -> 0);
+        one.hasLowerGeneration = isLower;
+
+        new LifeCycleInvariants(one, findings).isJudged(wasSeen ? two : startAlone(4, 0), true, false);
+
+        assertThat(findings.verdicts().values())
+                .singleElement()
+                .satisfies(verdict -> assertThat(verdict.violations()).hasSize(violations));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void theFallbackExcusesARequestOnlyWithSmallDatagramsOnASlowLinkWhileItIsReported(int missing) {
+        failRequest(one, two, 50);
+        one.options.setMaxDatagramBytes(1_232);
+        disturb(Action.DELAY, 1, 45, 40, 20);
+        history.probes.add(new Probe(two, 45_000, false, true, true, List.of("gossip_fallback")));
+        history.probes.add(new Probe(two, 50_100, false, true, true, List.of("unconfirmed_registrations")));
+        assertExcused(Checker.AVAILABILITY, Reason.BEHIND_FALLBACK);
+
+        switch (missing) {
+            case 0, 1 -> history.probes.remove(missing);
+            case 2 -> history.disturbances.get(0).cutShort(49_999);
+            default -> one.options.setMaxDatagramBytes(8_000);
+        }
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    private void failRequest(Life sender, Life owner, double seconds) {
+        owner.nodeId = "owner";
+        fail(sender, seconds, Operation.Kind.KEYED_REQUEST, "body").owner = owner.nodeId;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19, 110", "45, 108", "45, 140"})
+    void onlyAYoungMemberSeemsLiveAfterItsEndAndOnlyWhenAWitnessReturns(int started, int requested) {
+        Life young = start(4, 45);
+        end(young, 50, Ending.CRASHED);
+        disturb(Action.ISOLATE, 2, 0, 49, 60);
+        failRequest(one, young, 110);
+        assertExcused(Checker.AVAILABILITY, Reason.LATE_HEARTBEATS);
+
+        history.lives.remove(young);
+        history.operations.clear();
+        Life other = start(4, started);
+        end(other, 50, Ending.CRASHED);
+        failRequest(one, other, requested);
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
+    void aSuspendProlongsTheWaitForABootstrapByItsOwnLength() {
+        Life waiting = start(4, 0);
+        waiting.options.setDefaults("0.6");
+        disturb(Action.SUSPEND, 4, 0, 10, 30);
+        Operation write = fail(waiting, 1, MAP_PUT, "value");
+        write.returned = waiting.ready + 120_000 + 30_000 + 15_000;
+        assertExcused(Checker.LATENCY, Reason.SUSPENDED_WAIT);
+        write.returned++;
+        assertFails(Checker.LATENCY);
+    }
+
+    @Test
+    void aPairReplacesItsGroupWithoutACopyOnlyIfThatNeverHadALeader() {
+        first.copied.clear();
+        first.voters.put(first.born, new Group.Voters(Set.of(one, two), Set.of(one, two), null));
+        found("second", 50, first, one);
+        assertFails(Checker.SUCCESSION);
+        end(two, 40, Ending.STOPPED);
+        assertExcused(Checker.SUCCESSION, Reason.NEVER_LED);
+        first.voters.put(2_000.0, voters(two, one));
+        assertFails(Checker.SUCCESSION);
+    }
+
+    @Test
+    void aClearMissesAnEntryOnlyUntilItsMemberHasMetTheWriter() {
+        history.cacheCalls.add(new CacheCall(Method.PUT, one, false, 0, 60_000, 50_000, 50_001, false));
+        history.cacheCalls.add(new CacheCall(Method.CLEAR, two, false, 0, 60_000, 51_000, 51_001, false));
+        history.cacheCalls.add(new CacheCall(Method.GET, three, false, 0, 60_000, 52_000, 52_001, true));
+        one.met.put(two, 51_500.0);
+        assertExcused(Checker.EXPIRY, Reason.STRANGERS);
+        one.met.put(two, 45_000.0);
+        assertFails(Checker.EXPIRY);
+    }
+
+    @Test
+    void aLearnerStaysOutOfANewGroupOnlyIfItHasACopyOfTheLostOne() {
+        Life learner = start(4, 10);
+        learner.groups.put(11_000.0, first);
+        List.of(one, two, three).forEach(voter -> end(voter, 20, Ending.CRASHED));
+        found("second", 100, null, start(5, 30), start(6, 30));
+        fail(learner, 150, MAP_PUT, "value");
+        assertFails(Checker.AVAILABILITY);
+        first.copied.put(learner, 19_000.0);
+        assertExcused(Checker.AVAILABILITY, Reason.STRANDED);
+    }
+
+    @Test
+    void anElectionOutlastsALockRequestOnlyAfterTwoFalseAlarmsAndWithTheSetting() {
+        two.options.setDefaults("0.7");
+        end(one, 50, Ending.CRASHED);
+        fail(two, 50, Operation.Kind.LOCK, null);
+        disturb(Action.PAUSE, 1, 0, 20, 3);
+        disturb(Action.PAUSE, 3, 0, 25, 3);
+        assertFails(Checker.AVAILABILITY);
+        disturb(Action.PAUSE, 1, 0, 30, 3);
+        assertExcused(Checker.AVAILABILITY, Reason.ADAPTED_ELECTION);
+        two.options.setDefaults("0.6");
+        assertFails(Checker.AVAILABILITY);
+    }
+}
