@@ -22,5 +22,6 @@ module io.gossip.core {
             io.gossip.common,
             io.gossip.consistent,
             io.gossip.eventbus,
+            io.gossip.simulator,
             io.gossip.transport;
 }

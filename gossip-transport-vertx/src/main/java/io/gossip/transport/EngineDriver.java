@@ -12,7 +12,7 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.internal.table.Pause;
@@ -176,9 +176,7 @@ final class EngineDriver {
         if (options.isLiteMember()) {
             announce(ReservedKeys.LITE, "");
         }
-        String abilities = engine.config().abilities();
-        String always = String.join(",", Member.RESUME, Member.ARCHIVE, Member.AGES);
-        announce(ReservedKeys.CAN, abilities.isEmpty() ? always : abilities + "," + always);
+        announce(ReservedKeys.CAN, Capabilities.ofNode(engine.config().abilities()));
         announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
         String zone = options.getZone();
         if (zone != null) {

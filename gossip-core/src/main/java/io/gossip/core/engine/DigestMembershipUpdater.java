@@ -293,8 +293,11 @@ final class DigestMembershipUpdater {
             TrackedMember member = members.index.at(slot);
             member.markHeard();
             mayBeStale |= !isDirect && isAboutToBeFirstLive(member);
-            members.revivalProbes.heartbeatRose(member, mayBeStale, context.nowNanos());
-            expireLeave(member, context.nowNanos());
+            if (member.isLeaving()) {
+                expireLeave(member, isDirect, context.nowNanos());
+            } else {
+                members.revivalProbes.heartbeatRose(member, mayBeStale, context.nowNanos());
+            }
             if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
                 members.processReturned(member, context.listenedNanos(), context.nowNanos());
             }
@@ -342,8 +345,9 @@ final class DigestMembershipUpdater {
                 && !context.anyListed(listed -> members.sender.rulesOut(listed, member));
     }
 
-    private void expireLeave(TrackedMember member, long nowNanos) {
-        if (member.isLeaving() && isOld(member.leavingSinceNanos(), nowNanos)) {
+    private void expireLeave(TrackedMember member, boolean isDirect, long nowNanos) {
+        if (isOld(member.leavingSinceNanos(), nowNanos)
+                && members.revivalProbes.disprovesLeave(member, isDirect, nowNanos)) {
             members.cancelLeave(member);
         }
     }

@@ -21,6 +21,7 @@ import io.gossip.core.reconcile.Digest;
 import io.gossip.core.wire.Envelope;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Handles the messages of the three-way handshake (SYN, SYN-ACK, ACK), and sends the responses. */
 final class GossipHandshakeHandler {
@@ -119,15 +120,17 @@ final class GossipHandshakeHandler {
         counters.answered |= isAccepted;
         membershipUpdater.process(isAccepted ? shown : NOBODY, isAccepted ? resolved : null, source, nowNanos);
         int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
-        byte[] response = resolved == null
-                ? outgoing.synAck(version, syn.digest(), source, maxBytes)
+        List<byte[]> responses = resolved == null
+                ? listOf(outgoing.synAck(version, syn.digest(), source, maxBytes))
                 : outgoing.compactSynAck(resolved, requestBytes, source, maxBytes);
-        if (response == null) {
+        if (responses.isEmpty()) {
             counters.increment(EngineCounter.REPLIES_LIMITED);
             return;
         }
-        charge(response.length, requestBytes, maxBytes, source, nowNanos);
-        reply(response, DatagramType.SYN_ACK, source, nowNanos);
+        for (byte[] response : responses) {
+            charge(response.length, requestBytes, maxBytes, source, nowNanos);
+            reply(response, DatagramType.SYN_ACK, source, nowNanos);
+        }
         // If the sender has accepted the response, it names this node when it is probed. An empty SYN is a probe
         // itself.
         if (!membershipUpdater.cameFromLiveMember() && (resolved != null || shown.size() > 0)) {
@@ -150,6 +153,10 @@ final class GossipHandshakeHandler {
         } else if (guard.tryProbe(source, nowNanos)) {
             sendSyn(outgoing.probe(version, source), 0, source, nowNanos);
         }
+    }
+
+    private static List<byte[]> listOf(byte @Nullable [] datagram) {
+        return datagram == null ? List.of() : List.of(datagram);
     }
 
     private static boolean isGreeting(Digest digest) {

@@ -115,8 +115,8 @@ public final class Gossiper {
         MemberAdmissionPolicy admission = new MemberAdmissionPolicy(members, effects, counters, random);
         MemberLivenessEvaluator liveness = new MemberLivenessEvaluator(members, effects);
         this.versions = new ProtocolVersionNegotiator(members);
-        this.outgoing = new OutgoingMessageEncoder(
-                members, effects, counters, random, versions::needsFullDigests, LocalWriteValidator::describe);
+        this.outgoing =
+                new OutgoingMessageEncoder(members, effects, counters, random, versions, LocalWriteValidator::describe);
 
         this.push = new EagerUpdatePusher(members, outgoing, versions, effects, random);
         this.receipts = new WriteReceiptTracker(members, outgoing, versions, push, solicited, effects);

@@ -10,7 +10,9 @@ import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -28,7 +30,7 @@ final class CompactDigestBuilder {
     private final List<Bucket> buckets = new ArrayList<>();
 
     /** The members that are already listed individually, and need not be repeated in their range. */
-    private final List<NodeState> introduced = new ArrayList<>();
+    private final Set<NodeState> introduced = new HashSet<>();
 
     private int availableBytes;
     private boolean isTruncated;
@@ -71,13 +73,13 @@ final class CompactDigestBuilder {
     boolean addNumbers(List<HashRange> ranges) {
         return forRound(
                 ranges,
-                range -> (members(range) <= Bucket.MOST_MEMBERS && add(ordered.numbers(range)))
-                        || (members(range) > 1 && addNumbers(range.halves())));
+                range -> (ordered.count(range) <= Bucket.MOST_MEMBERS && add(ordered.numbers(range)))
+                        || (ordered.count(range) > 1 && addNumbers(range.halves())));
     }
 
     /** Adds the ranges, and returns whether all of them fit. */
     boolean addNames(List<HashRange> ranges) {
-        return forRound(ranges, range -> name(range) || (members(range) > 1 && addNames(range.halves())));
+        return forRound(ranges, range -> name(range) || (ordered.count(range) > 1 && addNames(range.halves())));
     }
 
     private boolean forRound(List<HashRange> ranges, Predicate<HashRange> fits) {
@@ -88,10 +90,6 @@ final class CompactDigestBuilder {
             }
         }
         return true;
-    }
-
-    private int members(HashRange range) {
-        return ordered.end(range) - ordered.start(range);
     }
 
     private boolean name(HashRange range) {

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A SYN is brief, with two bytes per member. If only heartbeats differ, the response carries the greater ones and
  * the handshake ends. If more differs in a bucket, the response expands that bucket to full numbers or full identities,
- * and requests a reply. It then plays the role of a V0 SYN: a SYN-ACK and an ACK follow for these buckets only.
+ * and requests a reply. It then plays the role of a V0 SYN: a SYN-ACK and an ACK follow for these buckets only. Between members that support it, the
+ * {@link Itemizer} replaces the identities with checksums.
  */
 final class CompactHandshakeDigestFactory {
     /** Far more rounds than a membership change needs to reach every member. */
@@ -41,6 +42,7 @@ final class CompactHandshakeDigestFactory {
     private final EngineCounters counters;
     private final RandomGenerator random;
 
+    private final Itemizer itemizer;
     private HashOrderedDigestIndex ordered;
     private long orderedVersion;
     private int turn;
@@ -58,6 +60,7 @@ final class CompactHandshakeDigestFactory {
         this.effects = effects;
         this.counters = counters;
         this.random = random;
+        this.itemizer = new Itemizer(members, counters, random);
         this.ordered = new HashOrderedDigestIndex(members);
         this.orderedVersion = members.digestVersion();
     }
@@ -135,11 +138,23 @@ final class CompactHandshakeDigestFactory {
         return builder.finish(false);
     }
 
-    /** Builds the digest of the SYN-ACK for a SYN. Returns null if not even the local entry fits. */
-    @Nullable
-    Digest answer(ResolvedCompactDigest syn, GossipAddress target, int availableBytes) {
+    /**
+     * Builds the digests of the SYN-ACKs for a SYN, or none if not even the local entry fits. {@code partBytes} is the size that
+     * arrives wherever the SYN does.
+     */
+    List<Digest> answer(ResolvedCompactDigest syn, GossipAddress target, int availableBytes, int partBytes) {
         reportLastingDifference(syn, target);
-        return buildResponse(syn, target, availableBytes, !syn.otherVersions.isEmpty() || !syn.unread.isEmpty());
+        boolean differs = !syn.otherVersions.isEmpty() || !syn.unread.isEmpty();
+        if (differs && itemizer.appliesTo(syn, target, ordered(), partBytes)) {
+            CompactDigestBuilder first = new CompactDigestBuilder(ordered, partBytes, random);
+            first.introduce(members.self);
+            listInitiator(syn.fullEntries(), target, first);
+            List<Digest> parts = itemizer.respond(syn, target, ordered, first, partBytes);
+            wasTruncated = first.isTruncated();
+            return parts;
+        }
+        Digest whole = buildResponse(syn, target, availableBytes, differs);
+        return whole == null ? List.of() : List.of(whole);
     }
 
     /**
@@ -148,8 +163,47 @@ final class CompactHandshakeDigestFactory {
      */
     @Nullable
     Digest replyDigest(ResolvedCompactDigest synAck, GossipAddress target, int availableBytes) {
+        if (synAck.items != null) {
+            return replyToItems(synAck, synAck.items, target, availableBytes);
+        }
         boolean isNeeded = !synAck.otherVersions.isEmpty() || !synAck.unread.isEmpty() || !synAck.named.isEmpty();
         return isNeeded ? buildResponse(synAck, target, availableBytes, false) : null;
+    }
+
+    /** Names only the members that differ, and asks back if the peer has some that this node does not know. */
+    private @Nullable Digest replyToItems(
+            ResolvedCompactDigest peer, ItemComparison items, GossipAddress target, int availableBytes) {
+        CompactDigestBuilder builder = new CompactDigestBuilder(ordered(), availableBytes, random);
+        if (!builder.introduce(members.self)) {
+            return null;
+        }
+        Digest fullEntries = peer.fullEntries();
+        listInitiator(fullEntries, target, builder);
+        items.news.forEach(builder::add);
+        builder.reserveHalf(); // for the delta
+        listArchived(fullEntries, builder);
+        builder.addNames(items.unknown);
+        builder.addNumbers(peer.otherVersions);
+        items.staleMembers.stream().filter(this::isKnown).forEach(builder::introduce);
+        offered(items).forEach(builder::introduce);
+        builder.addNames(peer.unread);
+        wasTruncated = builder.isTruncated();
+        return builder.finish(!items.unknown.isEmpty());
+    }
+
+    /** The peer has probably archived a member that has left. Otherwise it asks for it, in a handshake of its own. */
+    private List<NodeState> offered(ItemComparison items) {
+        return items.unlisted.stream()
+                .filter(node -> {
+                    TrackedMember member = members.find(node.identity());
+                    return isKnown(node) && (member == null || !member.isLeaving());
+                })
+                .toList();
+    }
+
+    /** An entry of the same digest may have displaced a member since its buckets were resolved. */
+    private boolean isKnown(NodeState node) {
+        return node.equals(stateOf(node.identity()));
     }
 
     private @Nullable Digest buildResponse(
@@ -228,6 +282,14 @@ final class CompactHandshakeDigestFactory {
                 NodeState node = ordered.node(at);
                 if (node.maxVersion() != 0
                         && (slot == HashOrderedDigestIndex.SELF || isUnknownTo(peer, members.index.at(slot)))) {
+                    stale.put(node, new NodeDigest(node.identity(), 0, 0, 0));
+                }
+            }
+        }
+        if (peer.items != null) {
+            for (NodeState node : offered(peer.items)) {
+                TrackedMember member = members.find(node.identity());
+                if (node.maxVersion() != 0 && (member == null || isUnknownTo(peer, member))) {
                     stale.put(node, new NodeDigest(node.identity(), 0, 0, 0));
                 }
             }

@@ -112,7 +112,7 @@ public final class DeltaContentPolicy implements DeltaPolicy {
     /** At least the owner must be able to continue a transfer from above its own last GC version, which chitchat is not. */
     @Override
     public boolean collectsAhead(NodeState node) {
-        return isLarge(node) && Capabilities.of(node).contains(Member.RESUME);
+        return isLarge(node) && Capabilities.has(node, Member.RESUME);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.identity.Fingerprints;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Bucket;
@@ -11,8 +12,11 @@ import io.gossip.core.state.NodeState;
 import io.gossip.core.state.NodeStates;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of the local digest, sorted by hash and stored in arrays. V2 buckets are built from it and resolved
@@ -21,6 +25,9 @@ import java.util.stream.IntStream;
 final class HashOrderedDigestIndex {
     /** The marker for the slot of the local node. */
     static final int SELF = -1;
+
+    /** The names of so few members fit into a packet, and save the round trip that items need. */
+    private static final int FEW_MEMBERS = 8;
 
     private final MemberLifecycleRegistry members;
     private final NodeStates nodes;
@@ -37,6 +44,8 @@ final class HashOrderedDigestIndex {
     private long checkedChanges = -1;
 
     private final List<HashRange> ranges = new ArrayList<>();
+    /** The known members that the digest omits, by checksum. It is built on demand. */
+    private @Nullable Map<Integer, NodeIdentity> omitted;
 
     HashOrderedDigestIndex(MemberLifecycleRegistry members) {
         this.members = members;
@@ -95,6 +104,55 @@ final class HashOrderedDigestIndex {
     /** Returns the position after the last member in a range. */
     int end(HashRange range) {
         return position(range.end());
+    }
+
+    GossipAddress ownAddress() {
+        return members.self.identity().gossipAddress();
+    }
+
+    int count(HashRange range) {
+        return end(range) - start(range);
+    }
+
+    /** Returns whether this node compares member lists by {@linkplain Itemizer items}, with peers that can. */
+    boolean usesItems() {
+        return size() > FEW_MEMBERS && Itemizer.readsItems(members.self);
+    }
+
+    @Nullable
+    TrackedMember liveMemberAt(GossipAddress address) {
+        for (int at = 0; at < slots.length; at++) {
+            if (at != ownPosition
+                    && members.index.isAt(slots[at], address)
+                    && members.index.at(slots[at]).isLive()) {
+                return members.index.at(slots[at]);
+            }
+        }
+        return null;
+    }
+
+    /** Returns the member of an item if it is known but not in the digest, like an archived one. Otherwise returns null. */
+    @Nullable
+    NodeState findOmitted(Bucket.Numbers item) {
+        if (omitted == null) {
+            omitted = new HashMap<>();
+            for (TrackedMember member : members.index.unordered()) {
+                if (!member.isInDigest() && !member.isUnverified()) {
+                    omitted.put((int) Fingerprints.mix(member.identity().fingerprint()), member.identity());
+                }
+            }
+        }
+        NodeIdentity identity = omitted.get(item.check());
+        if (identity == null) {
+            return null;
+        }
+        int place = HashRange.placeOf(identity.fingerprint());
+        return place >= item.range().start() && place < item.range().end() ? members.cluster.find(identity) : null;
+    }
+
+    /** Returns whether a peer with this unsigned max version of a member has entries that this node should fetch. */
+    boolean lacks(int at, long maxVersion) {
+        return Long.compareUnsigned(maxVersion, nodes.maxVersion(at)) > 0 && !isReplaced(slot(at));
     }
 
     /** Returns whether a range has exactly {@code count} members from its {@link #start}, without a search. */
@@ -182,7 +240,7 @@ final class HashOrderedDigestIndex {
      * Returns whether another member has taken this one's node id or address, or its keys were evicted. Its keys are
      * then withheld from some peers, so that copies would differ for hours.
      */
-    boolean isReplaced(int slot) {
+    private boolean isReplaced(int slot) {
         if (slot == SELF || members.index.isOrdinary(slot)) {
             return false;
         }
@@ -206,8 +264,7 @@ final class HashOrderedDigestIndex {
     }
 
     /** Builds the response to a resolved bucket, with the heartbeats of the members that have a bit in {@code told}. */
-    Bucket.News news(Bucket.Brief question, int start, long told) {
-        int count = question.heartbeats().length;
+    Bucket.News news(HashRange range, int start, int count, long told) {
         char[] heartbeats = new char[Long.bitCount(told)];
         int check = memberCheck(start, start + count);
         long left = told;
@@ -216,7 +273,7 @@ final class HashOrderedDigestIndex {
             heartbeats[i] = (char) heartbeat(at);
             check += check(at, heartbeat(at)) - memberCheck(at, at + 1);
         }
-        return new Bucket.News(question.range(), count, check, told, heartbeats);
+        return new Bucket.News(range, count, check, told, heartbeats);
     }
 
     Bucket.Numbers numbers(HashRange range) {

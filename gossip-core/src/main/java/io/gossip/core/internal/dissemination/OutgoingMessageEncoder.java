@@ -25,10 +25,10 @@ import io.gossip.core.wire.DatagramWriter;
 import io.gossip.core.wire.DigestImage;
 import io.gossip.core.wire.MessageType;
 import io.gossip.core.wire.ProtocolVersion;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -69,13 +69,13 @@ public final class OutgoingMessageEncoder {
             EffectBuffer effects,
             EngineCounters counters,
             RandomGenerator random,
-            BooleanSupplier needsFullDigests,
+            ProtocolVersionNegotiator versions,
             UnaryOperator<String> describeKey) {
         this.members = members;
         this.counters = counters;
         this.random = random;
         this.writer = DatagramWriter.borrowing(members.config().maxDatagramBytes());
-        this.digest = new V0V1DigestWriter(members, effects, counters, random, needsFullDigests);
+        this.digest = new V0V1DigestWriter(members, effects, counters, random, versions);
         this.compact = new CompactHandshakeDigestFactory(members, effects, counters, random);
         this.policy = new DeltaContentPolicy(members, effects, counters);
         this.paths = new PeerPathMtuTable(members, effects, counters, describeKey);
@@ -218,15 +218,28 @@ public final class OutgoingMessageEncoder {
     }
 
     /**
-     * Encodes the response to a V2 SYN in at most {@code maxBytes}. Returns null if not even the local digest entry
-     * fits.
+     * Encodes the response to a V2 SYN in datagrams of at most {@code maxBytes}. Only a live member gets more than one. There is
+     * none if not even the local digest entry fits.
      */
-    public byte @Nullable [] compactSynAck(
-            ResolvedCompactDigest syn, int requestBytes, GossipAddress target, int maxBytes) {
+    public List<byte[]> compactSynAck(ResolvedCompactDigest syn, int requestBytes, GossipAddress target, int maxBytes) {
         acknowledge(syn, target);
         int available = responseDigestCapacity(requestBytes, target, maxBytes);
-        Digest own = members.evicted.<@Nullable Digest>hiddenFrom(target, () -> compact.answer(syn, target, available));
-        return own == null ? null : compactAnswer(own, syn, target, maxBytes);
+        int partBytes = Math.min(available, digestCapacity(Math.max(requestBytes, PathMtuSearch.PACKET_BYTES)));
+        List<Digest> parts =
+                members.evicted.hiddenFrom(target, () -> compact.answer(syn, target, available, partBytes));
+        List<byte[]> datagrams = new ArrayList<>(parts.size());
+        for (Digest part : parts) {
+            datagrams.add(datagrams.isEmpty() ? compactAnswer(part, syn, target, maxBytes) : withoutDelta(part));
+        }
+        return datagrams;
+    }
+
+    private byte[] withoutDelta(Digest part) {
+        writer.begin(ProtocolVersion.V2, MessageType.SYN_ACK);
+        writer.compactDigest(part);
+        writer.beginDelta(EMPTY_DELTA_BYTES);
+        writer.endDelta();
+        return writer.finish();
     }
 
     /** Encodes the SYN-ACK for a V2 SYN-ACK that requested one. Returns null if an ACK is enough. */

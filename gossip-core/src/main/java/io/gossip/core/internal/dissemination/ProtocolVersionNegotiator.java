@@ -39,6 +39,8 @@ public final class ProtocolVersionNegotiator {
 
     /** During these first rounds, most members that announce nothing are those whose keys have not arrived yet. */
     private static final int JOINING_ROUNDS = 10;
+    /** When hundreds of members start together, their keys arrive many rounds after they have become live. */
+    private static final int ANNOUNCING_ROUNDS = 40;
 
     private final MemberLifecycleRegistry members;
 
@@ -56,6 +58,7 @@ public final class ProtocolVersionNegotiator {
     private boolean isAlone = true;
     private ProtocolVersion leastAnnounced = ProtocolVersion.V2;
     private ProtocolVersion readByAll = ProtocolVersion.V2;
+    private boolean hasOlderPeer;
     private long round;
 
     public ProtocolVersionNegotiator(MemberLifecycleRegistry members) {
@@ -75,6 +78,11 @@ public final class ProtocolVersionNegotiator {
     public boolean needsFullDigests() {
         return forReaderOf(ProtocolVersion.V2) != ProtocolVersion.V2
                 || (round > JOINING_ROUNDS && readByAll != ProtocolVersion.V2);
+    }
+
+    /** Like {@link #needsFullDigests}, but false while they only go to members whose announcements may still arrive. */
+    boolean keepsNeedingFullDigests() {
+        return forReaderOf(leastAnnounced) != ProtocolVersion.V2 || hasOlderPeer;
     }
 
     /** Returns the version for a message that is sent only once, and that the receiver must therefore understand. */
@@ -146,7 +154,9 @@ public final class ProtocolVersionNegotiator {
         readByAll = leastAnnounced;
         boolean probes = choice() == ProtocolChoice.AUTO && (!announcesV2 || round > JOINING_ROUNDS);
         TrackedMember due = null;
+        hasOlderPeer = false;
         for (TrackedMember member : unannounced) {
+            hasOlderPeer |= member.v1Probe().countRound() > ANNOUNCING_ROUNDS;
             ProtocolVersion best = readBy(member);
             readByAll = lower(readByAll, best);
             if (probes

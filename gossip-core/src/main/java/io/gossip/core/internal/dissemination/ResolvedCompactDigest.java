@@ -11,6 +11,7 @@ import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A received V2 digest, resolved against the local member list: its values for each member, and the ranges in which the
@@ -47,6 +48,7 @@ public final class ResolvedCompactDigest {
     private final int[] positions;
     private final long[] heartbeats;
     private int heard;
+    private int briefMembers;
     private long ownHeartbeat;
     private boolean showsOwnVersion;
     private final boolean hasEntries;
@@ -68,6 +70,8 @@ public final class ResolvedCompactDigest {
 
     /** The ranges in which the peer lists the full identity of every member. */
     final List<HashRange> named = new ArrayList<>();
+    /** The comparison of the items, or null if the digest is not itemized. */
+    final @Nullable ItemComparison items;
 
     ResolvedCompactDigest(Digest digest, HashOrderedDigestIndex ordered) {
         Scratch room = Scratch.of(ordered.size());
@@ -82,15 +86,35 @@ public final class ResolvedCompactDigest {
         Buckets buckets = digest.buckets();
         this.isWhole = buckets == null;
         this.asksBack = buckets != null && buckets.asksBack();
+        this.items = buckets != null
+                        && asksBack
+                        && ItemComparison.isItemized(digest, buckets.inOrder(), ordered.ownAddress())
+                ? new ItemComparison(ordered, fullEntries)
+                : null;
         if (buckets == null) {
             named.add(HashRange.ALL);
             return;
         }
         for (Bucket bucket : buckets.inOrder()) {
-            if (!read(bucket)) {
+            boolean isRead = (items != null && items.read(bucket)) || read(bucket);
+            if (!isRead && !isOutdated(bucket)) {
                 unread.add(bucket.range());
             }
         }
+        if (items != null) {
+            items.finish();
+            otherVersions.addAll(items.staleRanges);
+        }
+    }
+
+    /** A bucket of a response fails if the members have changed since the SYN. The next handshake finds the change without names. */
+    private boolean isOutdated(Bucket failed) {
+        return asksBack && hasEntries && failed.range().bits() < HashRange.MOST_BITS && ordered.usesItems();
+    }
+
+    /** Returns the number of members in the brief buckets, whether or not they could be read. */
+    int briefMembers() {
+        return briefMembers;
     }
 
     /** Returns the members for which the digest has all three numbers, as a V0 digest would. */
@@ -181,6 +205,7 @@ public final class ResolvedCompactDigest {
         int start = ordered.start(bucket.range());
 
         if (bucket instanceof Bucket.Brief brief) {
+            briefMembers += brief.heartbeats().length;
             return ordered.hasExactly(bucket.range(), start, brief.heartbeats().length) && brief(brief, start);
         }
         if (bucket instanceof Bucket.News answer) {
@@ -212,7 +237,7 @@ public final class ResolvedCompactDigest {
         if (sameVersions) {
             showsOwnVersion |= own != 0;
             // The local heartbeat is sent even if it is lower, which refutes a forged one.
-            heartbeatReplies.add(ordered.news(brief, start, lagging | own));
+            heartbeatReplies.add(ordered.news(brief.range(), start, lowBits.length, lagging | own));
         } else {
             otherVersions.add(brief.range());
         }
@@ -265,8 +290,7 @@ public final class ResolvedCompactDigest {
             NodeState node = ordered.node(start + i);
             long maxVersion = numbers[3 * i + 2];
             fullEntries.add(node.identity(), numbers[3 * i], numbers[3 * i + 1], maxVersion);
-            hasMore |= Long.compareUnsigned(maxVersion, node.maxVersion()) > 0
-                    && !ordered.isReplaced(ordered.slot(start + i));
+            hasMore |= ordered.lacks(start + i, maxVersion);
         }
         if (hasMore) {
             otherVersions.add(bucket.range());

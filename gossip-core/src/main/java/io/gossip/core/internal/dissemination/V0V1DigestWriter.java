@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +65,8 @@ final class V0V1DigestWriter {
      */
     private final Map<ProtocolVersion, Integer> partEntries = new EnumMap<>(ProtocolVersion.class);
 
-    /** Whether the size of this digest matters. It does not if all live members get V2. */
-    private final BooleanSupplier isNeeded;
+    /** Tells whether the size of this digest matters. It does not if all live members get V2. */
+    private final ProtocolVersionNegotiator versions;
 
     private boolean warned;
     private boolean wasPart;
@@ -77,8 +76,8 @@ final class V0V1DigestWriter {
             EffectBuffer effects,
             EngineCounters counters,
             RandomGenerator random,
-            BooleanSupplier isNeeded) {
-        this.isNeeded = isNeeded;
+            ProtocolVersionNegotiator versions) {
+        this.versions = versions;
         this.members = members;
         this.effects = effects;
         this.counters = counters;
@@ -101,7 +100,7 @@ final class V0V1DigestWriter {
             @Nullable GossipAddress initiator) {
         layOut();
         boolean fits = writeLaidOut(writer, version, maxBytes, reserveBytes, initiator);
-        if (image.plainBytes() < WORTH_KEEPING_BYTES && !isNeeded.getAsBoolean()) {
+        if (image.plainBytes() < WORTH_KEEPING_BYTES && !versions.needsFullDigests()) {
             image = new DigestImage();
             laidOut = NONE;
             laidOutVersion = -1;
@@ -134,7 +133,7 @@ final class V0V1DigestWriter {
             }
         }
         wasPart = true;
-        counters.add(EngineCounter.DIGESTS_PARTIAL, isNeeded.getAsBoolean() ? 1 : 0);
+        counters.add(EngineCounter.DIGESTS_PARTIAL, versions.needsFullDigests() ? 1 : 0);
         if (hasWholeDatagram) {
             warnOfSize(members.config().maxDatagramBytes());
         }
@@ -153,7 +152,7 @@ final class V0V1DigestWriter {
     }
 
     private void measure(DatagramWriter writer) {
-        if (isNeeded.getAsBoolean() || counters.digestBytes == 0) {
+        if (versions.needsFullDigests() || counters.digestBytes == 0) {
             counters.digestBytes = writer.digestBytes();
         }
     }
@@ -263,7 +262,7 @@ final class V0V1DigestWriter {
 
     private void warnOfSize(int bytes) {
         long percent = 100L * bytes / members.config().maxDatagramBytes();
-        if (!warned && percent >= WARN_PERCENT && isNeeded.getAsBoolean()) {
+        if (!warned && percent >= WARN_PERCENT && versions.keepsNeedingFullDigests()) {
             warned = true;
             effects.notice(
                     Effect.Notice.Kind.DIGEST_SIZE,

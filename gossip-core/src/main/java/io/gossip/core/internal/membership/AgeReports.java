@@ -173,7 +173,7 @@ public final class AgeReports {
     }
 
     private static boolean isCapable(NodeState node) {
-        return Capabilities.of(node).contains(Member.AGES);
+        return Capabilities.has(node, Member.AGES);
     }
 
     private record Line(long fingerprint, long heartbeat, long millis) {

@@ -40,6 +40,8 @@ public final class DepartedMembers {
 
     /** The time in which the last keys of a member reach all others. */
     private static final int SPREADING_ROUNDS = 10;
+    /** The same for a leave, which its sender delivers itself. Joining members cannot wait, so their digests differ for this long. */
+    private static final int LEAVING_ROUNDS = 1;
 
     /** The time in which a running member becomes live. It is short, so that joining members do not hand departed ones on. */
     private static final int JOINING_ROUNDS = 2;
@@ -107,10 +109,15 @@ public final class DepartedMembers {
         boolean doAllArchive = usesV2 && live().allMatch(member -> canArchive(member.node));
         mixedRounds = doAllArchive ? 0 : mixedRounds + 1;
         boolean isMixed = mixedRounds > SPREADING_ROUNDS; // a joining member can be live before its keys arrive
+        // Earlier releases wait longer, and a difference from them costs names.
+        boolean doAllReadItems = Capabilities.has(members.self, Member.ITEMS)
+                && live().allMatch(member -> Capabilities.has(member.node, Member.ITEMS));
         int departed = 0;
         for (TrackedMember member :
                 absent.stream().sorted(OLDEST_FIRST.reversed()).toList()) {
-            boolean hasSpread = !member.wasEverLive() || isAbsentFor(SPREADING_ROUNDS, member, nowNanos);
+            int rounds =
+                    member.isLeaving() && (doAllReadItems || member.isArchived()) ? LEAVING_ROUNDS : SPREADING_ROUNDS;
+            boolean hasSpread = !member.wasEverLive() || isAbsentFor(rounds, member, nowNanos);
             boolean isSurplus = hasSpread && hasDeparted(member, nowNanos) && ++departed > MAX_RELAYED;
             // Other peers would send the identity or the whole state of an omitted member in every handshake.
             boolean mayOmit = doAllArchive || (member.isArchived() && !(isMixed && member.isListedByPeer()));
@@ -119,7 +126,7 @@ public final class DepartedMembers {
     }
 
     private static boolean canArchive(NodeState node) {
-        return Capabilities.of(node).contains(Member.ARCHIVE);
+        return Capabilities.has(node, Member.ARCHIVE);
     }
 
     /** Removes members until the list has a free place, and returns whether it has one. */

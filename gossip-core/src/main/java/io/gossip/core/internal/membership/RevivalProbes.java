@@ -4,6 +4,7 @@ package io.gossip.core.internal.membership;
 import io.gossip.core.identity.GossipAddress;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a member that has timed out or long been dead whether it runs, before relayed heartbeats revive it. If it ended behind a partition, its last
@@ -38,24 +39,62 @@ public final class RevivalProbes {
     public void heartbeatRose(TrackedMember member, boolean mayBeStale, long nowNanos) {
         Doubt former = member.doubt;
         member.doubt = null;
-        GossipAddress address = member.identity().gossipAddress();
-        if (!mayBeStale || !members.startsQuickly() || member.isUnverified() || !members.isPeerAddress(address)) {
+        if (!mayBeStale || !canProbe(member)) {
             return;
         }
         long spanNanos = ROUNDS_OF_RISES * members.config().gossipInterval().toNanos();
-        long maxGapNanos = members.config().detector().maxInterval().toNanos();
-        Doubt doubt = former != null && nowNanos - former.lastNanos() <= maxGapNanos
-                ? new Doubt(former.firstNanos(), nowNanos, former.rises() + 1)
-                : new Doubt(nowNanos, nowNanos, 1);
+        Doubt doubt = extend(former, nowNanos);
         boolean keepsRising = doubt.rises() > ROUNDS_OF_RISES && nowNanos - doubt.firstNanos() >= spanNanos;
         boolean mayProbe = probesInRound < MAX_PER_ROUND;
         if (!keepsRising && (mayProbe || former != null)) {
             member.doubt = doubt;
             if (mayProbe) {
-                probesInRound++;
-                due.add(address);
+                probe(member);
             }
         }
+    }
+
+    /**
+     * Records an increase of the heartbeat of a member that left long ago, and returns whether the member runs after all. Its last
+     * heartbeats can arrive at any time, so relayed ones must rise in several rounds, however many members are in doubt. They are the
+     * only evidence against the forged leave of a member behind NAT.
+     */
+    public boolean disprovesLeave(TrackedMember member, boolean isDirect, long nowNanos) {
+        Doubt former = member.doubt;
+        if (!isDirect
+                && former != null
+                && nowNanos - former.lastNanos()
+                        < members.config().gossipInterval().toNanos()) {
+            return false;
+        }
+        Doubt doubt = extend(former, nowNanos);
+        if (isDirect || doubt.rises() > ROUNDS_OF_RISES) {
+            member.doubt = null;
+            return true;
+        }
+        member.doubt = doubt;
+        if (canProbe(member) && probesInRound < MAX_PER_ROUND) {
+            probe(member);
+        }
+        return false;
+    }
+
+    private Doubt extend(@Nullable Doubt former, long nowNanos) {
+        long maxGapNanos = members.config().detector().maxInterval().toNanos();
+        return former != null && nowNanos - former.lastNanos() <= maxGapNanos
+                ? new Doubt(former.firstNanos(), nowNanos, former.rises() + 1)
+                : new Doubt(nowNanos, nowNanos, 1);
+    }
+
+    private boolean canProbe(TrackedMember member) {
+        return members.startsQuickly()
+                && !member.isUnverified()
+                && members.isPeerAddress(member.identity().gossipAddress());
+    }
+
+    private void probe(TrackedMember member) {
+        probesInRound++;
+        due.add(member.identity().gossipAddress());
     }
 
     /** Returns the addresses to probe now, and forgets them. */

@@ -31,6 +31,12 @@ public final class TrackedMember {
         private long confirmedUntilRound;
         private long nextRound;
         private int pauseRounds;
+        private long rounds;
+
+        /** Counts a round in which the member is live and has announced nothing, and returns their number. */
+        public long countRound() {
+            return ++rounds;
+        }
 
         /** Records that the member sent a V1 message, which counts as support until the given round. */
         public void confirmUntil(long round) {
@@ -259,6 +265,7 @@ public final class TrackedMember {
         }
         leave = new Leave(version, nowNanos);
         leaving = true;
+        doubt = null;
         return true;
     }
 

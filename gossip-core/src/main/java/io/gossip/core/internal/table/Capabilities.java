@@ -13,9 +13,22 @@ public final class Capabilities {
 
     private Capabilities() {}
 
-    /** {@return the words in the state of a member} */
-    public static List<String> of(NodeState node) {
-        return parse(node.value(ReservedKeys.CAN).orElse(null));
+    /** {@return the value with which a node starts, given the words that depend on the configuration of its engine} */
+    public static String ofNode(String configured) {
+        return with(Optional.of(configured), Member.RESUME, Member.ARCHIVE, Member.AGES, Member.ITEMS)
+                .orElseThrow();
+    }
+
+    /** {@return whether the state of a member has a word} It splits nothing, because a round may ask this of every member. */
+    public static boolean has(NodeState node, String word) {
+        String words = node.value(ReservedKeys.CAN).orElse("");
+        for (int at = words.indexOf(word); at >= 0; at = words.indexOf(word, at + 1)) {
+            int end = at + word.length();
+            if ((at == 0 || words.charAt(at - 1) == ',') && (end == words.length() || words.charAt(end) == ',')) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** {@return a value of the key with more words at its end} */
