@@ -75,6 +75,10 @@ public final class LawBook {
     public static final String AGREEMENT_ON_KEYS = "agreement-on-keys";
     /** No running member is declared dead, if the scenario requires that. */
     public static final String NO_FALSE_DEATHS = "no-false-deaths";
+    /** A member that a rollout replaces is reported alive at most once, then as left, and never as dead. */
+    public static final String EXACT_EVENTS = "exact-events";
+    /** After a rollout, idle traffic returns to at most 1.5 times what it was before. */
+    public static final String IDLE_TRAFFIC = "idle-traffic";
     /** The scenario's timed expectations are met. */
     public static final String EXPECTATION = "expectation";
     /** The same scenario produces the same run, bit for bit. */
@@ -161,6 +165,8 @@ public final class LawBook {
                 AGREEMENT,
                 AGREEMENT_ON_KEYS,
                 NO_FALSE_DEATHS,
+                EXACT_EVENTS,
+                IDLE_TRAFFIC,
                 EXPECTATION,
                 DETERMINISM));
     }

@@ -7,6 +7,7 @@ import io.gossip.core.state.VersionedValue;
 import io.gossip.simulator.law.LawBook;
 import io.gossip.simulator.scenario.Expectation;
 import io.gossip.simulator.scenario.MemberSet;
+import io.gossip.simulator.scenario.Rollout;
 import io.gossip.simulator.scenario.ValueText;
 import java.util.HashSet;
 import java.util.List;
@@ -14,10 +15,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Polls the expectations of a scenario, and reports a violation for each one that is not met by its deadline. */
 final class ExpectationChecker {
+    private static final double MAX_IDLE_GROWTH = 1.5;
+
     private final SimulatedClusterDriver cluster;
     private final long pollNanos;
     private int open;
@@ -44,6 +48,7 @@ final class ExpectationChecker {
     }
 
     void planAll() {
+        cluster.scenario.engine().rollout().ifPresent(this::planChecks);
         for (Expectation expectation : cluster.scenario.expectations()) {
             if (expectation instanceof Expectation.Converged converged) {
                 long quiet = cluster.scenario.quietFrom().toNanos();
@@ -67,6 +72,36 @@ final class ExpectationChecker {
                 watch(at, at + reads.within().toNanos(), LawBook.EXPECTATION, description + ": ", () -> missing(reads));
             }
         }
+    }
+
+    private void planChecks(Rollout rollout) {
+        long endNanos = rollout.checkedAt(cluster.scenario.engine().interval()).toNanos();
+        if (rollout.checks().contains(LawBook.EXACT_EVENTS)) {
+            watch(endNanos, endNanos, LawBook.EXACT_EVENTS, "", cluster.rolloutEvents::missingLeave);
+        }
+        if (rollout.checks().contains(LawBook.IDLE_TRAFFIC)) {
+            LongSupplier before = idleBytesUntil(rollout.at().toNanos() - 1);
+            LongSupplier after = idleBytesUntil(endNanos - 1);
+            watch(
+                    endNanos,
+                    endNanos,
+                    LawBook.IDLE_TRAFFIC,
+                    "",
+                    () -> after.getAsLong() <= MAX_IDLE_GROWTH * before.getAsLong()
+                            ? null
+                            : "the cluster sent " + before.getAsLong() + " bytes in " + Rollout.IDLE_ROUNDS
+                                    + " rounds before the rollout, and " + after.getAsLong() + " after it");
+        }
+    }
+
+    /** Plans a measurement, whose result is valid after its end. */
+    private LongSupplier idleBytesUntil(long endNanos) {
+        long spanNanos =
+                Rollout.IDLE_ROUNDS * cluster.scenario.engine().interval().toNanos();
+        long[] bytes = new long[2];
+        cluster.planTask(Math.max(0, endNanos - spanNanos), () -> bytes[0] = cluster.statistics.bytes);
+        cluster.planTask(endNanos, () -> bytes[1] = cluster.statistics.bytes);
+        return () -> bytes[1] - bytes[0];
     }
 
     private void watch(long atNanos, long deadlineNanos, String invariant, String description, Condition condition) {

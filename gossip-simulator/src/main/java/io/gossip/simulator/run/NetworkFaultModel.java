@@ -6,6 +6,7 @@ import io.gossip.simulator.scenario.MemberSet;
 import io.gossip.simulator.scenario.NetworkSettings;
 import io.gossip.simulator.scenario.NetworkSettings.Latency;
 import io.gossip.simulator.scenario.NetworkSettings.Loss;
+import io.gossip.simulator.scenario.Regions;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -19,14 +20,18 @@ final class NetworkFaultModel {
     private final SimulatedMember[] members;
     private final RandomGenerator random;
     private final List<Link> links = new ArrayList<>();
+    private final int[] regionOf;
+    private final long betweenRegionsNanos;
     private NetworkSettings settings;
     private int @Nullable [] groups;
 
     /** Creates a network for members that are indexed by number. Index 0 is the attacker. */
-    NetworkFaultModel(SimulatedMember[] members, NetworkSettings settings, RandomGenerator random) {
+    NetworkFaultModel(SimulatedMember[] members, NetworkSettings settings, Regions regions, RandomGenerator random) {
         this.members = members;
         this.settings = settings;
         this.random = random;
+        this.regionOf = groupOf(regions.groups());
+        this.betweenRegionsNanos = regions.latency().toNanos();
     }
 
     void change(NetworkSettings.Change change) {
@@ -34,15 +39,19 @@ final class NetworkFaultModel {
     }
 
     void partition(Action.Partition partition) {
+        groups = groupOf(partition.groups());
+    }
+
+    private int[] groupOf(List<MemberSet> sets) {
         int[] groupOf = new int[members.length];
         int group = 0;
-        for (MemberSet set : partition.groups()) {
+        for (MemberSet set : sets) {
             group++;
             for (int number : set.numbers()) {
                 groupOf[number] = group;
             }
         }
-        groups = groupOf;
+        return groupOf;
     }
 
     void link(Action.Link link) {
@@ -104,8 +113,8 @@ final class NetworkFaultModel {
     }
 
     /** {@return the delay of one copy, in nanoseconds} */
-    long delayNanos() {
-        long delay = latencyNanos();
+    long delayNanos(int from, int to) {
+        long delay = latencyNanos() + (regionOf[from] == regionOf[to] ? 0 : betweenRegionsNanos);
         if (settings.reorder() > 0 && random.nextDouble() < settings.reorder()) {
             delay += (long) (random.nextDouble() * settings.reorderDelay().toNanos());
         }

@@ -7,10 +7,13 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.simulator.run.ScheduledEventEncoding.Kind;
 import io.gossip.simulator.scenario.Action;
 import io.gossip.simulator.scenario.MemberSet;
+import io.gossip.simulator.scenario.Rollout;
 import io.gossip.simulator.scenario.Scenario;
 import io.gossip.simulator.scenario.ValueText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,18 @@ final class ScenarioActionRunner {
         }
         for (Scenario.Step step : cluster.scenario.steps()) {
             cluster.planTask(step.at().toNanos(), () -> perform(step.action()));
+        }
+        cluster.scenario.engine().rollout().ifPresent(this::plan);
+    }
+
+    private void plan(Rollout rollout) {
+        List<SimulatedMember> waiting = new ArrayList<>();
+        forEachMember(rollout.who(), waiting::add);
+        int count = waiting.size();
+        for (int i = 0; i < count; i++) {
+            SimulatedMember member = waiting.remove(random.nextInt(waiting.size()));
+            cluster.planTask(
+                    rollout.at().toNanos() + rollout.lasts().toNanos() / count * i, () -> cluster.replace(member));
         }
     }
 

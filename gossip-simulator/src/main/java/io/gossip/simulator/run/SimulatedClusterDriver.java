@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -48,6 +49,7 @@ final class SimulatedClusterDriver {
     final ScheduledEventQueue queue = new ScheduledEventQueue();
     final LawBook invariants;
     final RunStatisticsCollector statistics;
+    final RolloutEventChecker rolloutEvents;
     final RandomGenerator random;
     final EavesdroppedDatagramBuffer recent = new EavesdroppedDatagramBuffer();
     long nowNanos;
@@ -61,7 +63,8 @@ final class SimulatedClusterDriver {
         this.factory = new SimulatedMemberFactory(scenario);
         this.random = random(1, 0);
         this.members = factory.members(random(2, 0));
-        this.network = new NetworkFaultModel(members, scenario.network(), random(3, 0));
+        this.network = new NetworkFaultModel(
+                members, scenario.network(), scenario.engine().regions(), random(3, 0));
         int watchEvery = Math.max(1, (scenario.members() + 63) / 64);
         this.invariants = new LawBook(
                 scenario.members(),
@@ -71,6 +74,7 @@ final class SimulatedClusterDriver {
                 scenario.excused(),
                 scenario.excusedWhereAffected());
         this.statistics = new RunStatisticsCollector(scenario);
+        this.rolloutEvents = new RolloutEventChecker(scenario, invariants);
         for (SimulatedMember member : members) {
             byAddress.put(member.address, member);
         }
@@ -90,7 +94,7 @@ final class SimulatedClusterDriver {
 
     void planDelivery(long atNanos, SimulatedMember receiver, SimulatedDatagram datagram) {
         lastArrivalNanos = Math.max(lastArrivalNanos, atNanos);
-        queue.add(atNanos, ScheduledEventEncoding.of(Kind.DELIVER, receiver.number, 0), datagram);
+        queue.add(atNanos, ScheduledEventEncoding.of(Kind.DELIVER, receiver.number, receiver.moves), datagram);
     }
 
     void planTask(long atNanos, Runnable task) {
@@ -120,20 +124,25 @@ final class SimulatedClusterDriver {
         }
         invariants.started(member.number, snapshot.members().get(0).node(), snapshot);
         statistics.started(member, nowNanos);
+        rolloutEvents.started(member.number, identity);
         if (factory.hasExtensions(member.number)) {
-            with(member, access -> access.setReserved(ReservedKeys.CAN, Optional.of(config.abilities())));
+            with(member, access -> access.setReserved(ReservedKeys.CAN, Optional.of(factory.capabilities(config))));
             if (factory.speaksV2()) {
                 with(member, access -> access.setReserved(ReservedKeys.PROTOCOL, Optional.of(ProtocolVersion.codes())));
             }
         }
-        handle(member, new Input.SeedNodesResolved(factory.seedNodes()));
+        handle(member, new Input.SeedNodesResolved(factory.seedNodes(members)));
         round(member, member.run);
     }
 
     void stop(SimulatedMember member) {
         if (member.engine != null) {
             long lifeLineNanos = scenario.engine().lifeLine().toNanos();
-            if (lifeLineNanos > 0 && factory.hasExtensions(member.number)) {
+            // A node that has left releases its life lines.
+            boolean hasLeft = member.leaving
+                    && factory.confirmsLeave(member.number)
+                    && member.engine().hasLeft();
+            if (lifeLineNanos > 0 && !hasLeft && factory.hasExtensions(member.number)) {
                 NodeIdentity ended = member.identity(); // a restart replaces it before the task runs
                 planTask(nowNanos + lifeLineNanos, () -> processGone(member, ended));
             }
@@ -146,6 +155,34 @@ final class SimulatedClusterDriver {
             member.inbox.clear();
             invariants.stopped(member.identity());
             statistics.stopped(member, nowNanos);
+            rolloutEvents.stopped(member.identity());
+            if (member.isBeingReplaced) {
+                member.isBeingReplaced = false;
+                planTask(nowNanos, () -> startSuccessor(member));
+            }
+        }
+    }
+
+    /** Lets a member leave, and then starts its successor. One that cannot leave is replaced at once. */
+    void replace(SimulatedMember member) {
+        leave(member);
+        member.isBeingReplaced = member.leaving;
+        if (!member.leaving) {
+            startSuccessor(member);
+        }
+    }
+
+    private void startSuccessor(SimulatedMember member) {
+        stop(member);
+        byAddress.remove(member.address);
+        factory.rename(member);
+        byAddress.put(member.address, member);
+        start(member, false);
+        Set<GossipAddress> seeds = factory.seedNodes(members);
+        if (seeds.contains(member.address)) { // as if a name resolved to the seed nodes
+            Stream.of(members)
+                    .filter(SimulatedMember::isRunning)
+                    .forEach(other -> handle(other, new Input.SeedNodesResolved(seeds)));
         }
     }
 
@@ -232,7 +269,11 @@ final class SimulatedClusterDriver {
     void leave(SimulatedMember member) {
         if (member.isStaying() && !member.paused) {
             statistics.leaving(member);
-            handle(member, new Input.LeaveRequested());
+            if (factory.confirmsLeave(member.number)) {
+                perform(member, member.engine().leave(member.clock.localNanos(nowNanos)));
+            } else {
+                handle(member, new Input.LeaveRequested());
+            }
             member.leaving = true;
             plan(nowNanos + 2_000_000_000L, Kind.STOP, member, member.run);
         }
@@ -318,7 +359,7 @@ final class SimulatedClusterDriver {
         if (to != null && to.number != 0) {
             for (int i = 0; i < copies; i++) {
                 planDelivery(
-                        nowNanos + network.delayNanos(),
+                        nowNanos + network.delayNanos(from.number, to.number),
                         to,
                         new SimulatedDatagram(datagram, from.address, from.identity()));
             }
@@ -338,6 +379,9 @@ final class SimulatedClusterDriver {
         }
 
         perform(member, effects);
+        if (member.leaving && member.engine().hasLeft()) {
+            plan(nowNanos, Kind.STOP, member, member.run);
+        }
     }
 
     <T> @Nullable T with(SimulatedMember member, Function<? super ClusterAccess, ? extends T> function) {
@@ -394,6 +438,7 @@ final class SimulatedClusterDriver {
             } else if (effect instanceof Effect.Changed changed) {
                 invariants.changed(member.number, self, changed.event());
                 statistics.changed(member, changed.event(), nowNanos, this);
+                rolloutEvents.changed(self, changed.event());
             }
         }
         invariants.stepped(member.number, member.engine().config(), member.clock.localNanos(nowNanos), effects);

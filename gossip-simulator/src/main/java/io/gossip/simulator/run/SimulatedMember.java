@@ -14,8 +14,8 @@ final class SimulatedMember {
     static final int SOCKET_BUFFER_DATAGRAMS = 256;
 
     final int number;
-    final String nodeId;
-    final GossipAddress address;
+    String nodeId;
+    GossipAddress address;
     final SimulatedMemberClock clock;
     final ArrayDeque<SimulatedDatagram> inbox = new ArrayDeque<>();
 
@@ -26,11 +26,16 @@ final class SimulatedMember {
     NodeIdentity identity;
     /** The number of starts so far. Events that were scheduled for an earlier run are ignored. */
     int run;
+    /** The number of changes of address so far. Datagrams to an earlier address are lost. */
+    int moves;
 
     boolean paused;
     boolean roundMissed;
     boolean pushMissed;
     boolean leaving;
+    /** Whether a successor starts when the member has left. */
+    boolean isBeingReplaced;
+
     boolean inBurst;
     double datagramsPerSecond;
     int queueLimit = SOCKET_BUFFER_DATAGRAMS;

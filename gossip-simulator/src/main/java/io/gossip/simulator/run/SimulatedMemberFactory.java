@@ -6,6 +6,7 @@ import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.state.SharedInstances;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.simulator.scenario.Scenario;
@@ -15,20 +16,27 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /** Creates the members of a scenario, with their node ids, addresses and configurations. */
 final class SimulatedMemberFactory {
     private static final int PORT = 7_946;
+    /** Keeps the addresses of successors apart from those that an attacker invents. */
+    private static final int SUCCESSOR_OFFSET = 1 << 23;
 
     private final Scenario scenario;
     private final Map<String, String> initialKeys = new LinkedHashMap<>();
     private final SharedInstances shared;
     private final BitSet older;
     private final BitSet rustLike;
+    private final boolean runsAsNode;
+    private final boolean hasRollout;
 
     SimulatedMemberFactory(Scenario scenario) {
         this.scenario = scenario;
+        this.runsAsNode = scenario.engine().runsAsNode();
+        this.hasRollout = scenario.engine().rollout().isPresent();
         // Four times the required capacity makes evictions by hash collision rare.
         this.shared = new SharedInstances(Math.min(1 << 18, 4 * scenario.members() * (1 + scenario.initialKeys())));
         this.older = NetworkFaultModel.bits(scenario.engine().older());
@@ -53,7 +61,32 @@ final class SimulatedMemberFactory {
     private String nodeId(int number) {
         String name = "n" + number;
         int missing = scenario.nodeIdBytes() - name.length();
-        return missing > 0 ? name + "-".repeat(missing) : name;
+        if (missing <= 0 || !hasRollout) {
+            return name + "-".repeat(Math.max(0, missing));
+        }
+        // Like generated ids, these compress badly and differ from run to run.
+        StringBuilder id = new StringBuilder(name).append('-');
+        new SplittableRandom(scenario.randomSeed() * SUCCESSOR_OFFSET + number)
+                .ints(missing - 1, 0, 16)
+                .forEach(digit -> id.append(Character.forDigit(digit, 16)));
+        return id.toString();
+    }
+
+    /** Gives a member the node id and the address of its successor. */
+    void rename(SimulatedMember member) {
+        member.nodeId = nodeId(scenario.members() + member.number);
+        member.address = address(SUCCESSOR_OFFSET + member.number);
+        member.identity = null;
+        member.moves++;
+    }
+
+    String capabilities(GossipConfig config) {
+        return runsAsNode ? Capabilities.ofNode(config.abilities()) : config.abilities();
+    }
+
+    /** {@return whether a member waits for confirmations of its leave, and stops when it has them} */
+    boolean confirmsLeave(int number) {
+        return runsAsNode && hasExtensions(number);
     }
 
     static GossipAddress address(int number) {
@@ -65,10 +98,10 @@ final class SimulatedMemberFactory {
         return initialKeys;
     }
 
-    Set<GossipAddress> seedNodes() {
+    Set<GossipAddress> seedNodes(SimulatedMember[] members) {
         Set<GossipAddress> addresses = new LinkedHashSet<>();
         for (int number : scenario.seedNodes().numbers()) {
-            addresses.add(address(number));
+            addresses.add(members[number].address);
         }
         return addresses;
     }

@@ -67,8 +67,11 @@ public final class Simulation {
             case START -> cluster.start(member, false);
             case ROUND -> cluster.round(member, detail);
             case PUSH -> cluster.push(member, detail);
-            case DELIVER ->
-                cluster.deliver(member, (SimulatedDatagram) Objects.requireNonNull(cluster.queue.payload()));
+            case DELIVER -> {
+                if (member.moves == detail) {
+                    cluster.deliver(member, (SimulatedDatagram) Objects.requireNonNull(cluster.queue.payload()));
+                }
+            }
             case RESUME -> {
                 if (member.run == detail) {
                     cluster.resume(member);

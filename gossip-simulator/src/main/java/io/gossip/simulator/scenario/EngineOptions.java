@@ -7,12 +7,20 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The scenario statements that only set a value in the configuration of every engine. A new one needs only a row here: the
- * parser, the printer and the builder carry its text in {@link EngineSettings#options}.
+ * The scenario statements without a record component of their own. A new one needs only a row here: the
+ * parser, the printer and the builder carry its text in {@link EngineSettings#options}. The row of a statement that the simulator carries
+ * out, and not the engine, only checks the syntax.
  */
 final class EngineOptions {
-    private static final Map<String, BiConsumer<GossipConfig.Builder, LineTokenizer>> ROWS =
-            Map.ofEntries(Map.entry("quick-start", (config, words) -> config.quickStart(isOn(words))));
+    static final String AS_NODE = "as-node";
+    static final String REGIONS = "regions";
+    static final String ROLLOUT = "rollout";
+
+    private static final Map<String, BiConsumer<GossipConfig.Builder, LineTokenizer>> ROWS = Map.ofEntries(
+            Map.entry("quick-start", (config, words) -> config.quickStart(isOn(words))),
+            Map.entry(AS_NODE, (config, words) -> isOn(words)),
+            Map.entry(REGIONS, (config, words) -> Regions.parse(words)),
+            Map.entry(ROLLOUT, (config, words) -> Rollout.parse(words)));
 
     private EngineOptions() {}
 
@@ -36,7 +44,7 @@ final class EngineOptions {
         words.end();
     }
 
-    private static boolean isOn(LineTokenizer words) {
+    static boolean isOn(LineTokenizer words) {
         return words.oneOf(new Boolean[] {true, false}, isOn -> isOn ? "on" : "off");
     }
 }

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -33,7 +34,7 @@ import java.util.TreeMap;
  * @param lifeLine the delay until members learn that a process has ended; with zero, only the failure detector notices
  * @param sealed whether members treat every sender as authenticated
  * @param stateBytes the state limit of each member, in bytes
- * @param options further settings of the engine: the keywords and values of their statements, such as {@code quick-start}
+ * @param options further settings: the keywords and values of their statements, such as {@code quick-start}
  *     and {@code off}
  */
 public record EngineSettings(
@@ -214,6 +215,25 @@ public record EngineSettings(
                 .maxMembers(maxMembers);
         options.forEach((keyword, value) -> EngineOptions.apply(keyword, value, config));
         return config;
+    }
+
+    /** {@return whether members announce all capabilities of a node, and leave as a node does} */
+    public boolean runsAsNode() {
+        return option(EngineOptions.AS_NODE).filter(EngineOptions::isOn).isPresent();
+    }
+
+    /** {@return the option {@code rollout}, if it is set} */
+    public Optional<Rollout> rollout() {
+        return option(EngineOptions.ROLLOUT).map(Rollout::parse);
+    }
+
+    /** {@return the option {@code regions}, or a single region if it is not set} */
+    public Regions regions() {
+        return option(EngineOptions.REGIONS).map(Regions::parse).orElse(new Regions(List.of(), Duration.ZERO));
+    }
+
+    private Optional<LineTokenizer> option(String keyword) {
+        return Optional.ofNullable(options.get(keyword)).map(LineTokenizer::new);
     }
 
     /** {@return the scenario keyword for a protocol version} */

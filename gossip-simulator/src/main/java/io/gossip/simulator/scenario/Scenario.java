@@ -128,7 +128,7 @@ public record Scenario(
 
     /** {@return the virtual time at which all members have started and the last action has ended} */
     public Duration quietFrom() {
-        return ScenarioValidator.end(startEvery.multipliedBy(members), steps);
+        return ScenarioValidator.end(startEvery.multipliedBy(members), engine, steps);
     }
 
     /**
@@ -141,12 +141,13 @@ public record Scenario(
     }
 
     /**
-     * Returns this scenario with protocol V2 and the life line, which a node uses by default and a scenario does not. The
+     * Returns this scenario with protocol V2, the life line, and the capabilities and the confirmed leave of a node. The
      * protocol is replaced even if the scenario names one. All other settings, the actions and the expectations are kept.
      */
     public Scenario withNodeDefaults() {
         return toBuilder()
                 .protocol(ProtocolVersion.V2)
+                .option(EngineOptions.AS_NODE, "on")
                 .lifeLine(engine.lifeLine().isZero() ? LIFE_LINE_DELAY : engine.lifeLine())
                 .build();
     }

@@ -219,7 +219,7 @@ public final class ScenarioBuilder {
     }
 
     /**
-     * Sets an option of the engine that has no method of its own.
+     * Sets an option that has no method of its own.
      *
      * @param keyword the first word of its statement in a scenario, such as {@code quick-start}
      * @param value the rest of that statement, such as {@code off}
@@ -351,9 +351,13 @@ public final class ScenarioBuilder {
     }
 
     private Duration needed() {
-        Duration quiet = ScenarioValidator.end(startEvery.multipliedBy(members), steps);
+        EngineSettings settings = engine.settings();
+        Duration quiet = ScenarioValidator.end(startEvery.multipliedBy(members), settings, steps);
+        Duration checked = settings.rollout()
+                .map(rollout -> rollout.checkedAt(engine.interval))
+                .orElse(quiet);
         return expectations.stream()
                 .map(expectation -> ScenarioValidator.deadline(expectation, quiet))
-                .reduce(quiet, ScenarioValidator::later);
+                .reduce(ScenarioValidator.later(quiet, checked), ScenarioValidator::later);
     }
 }

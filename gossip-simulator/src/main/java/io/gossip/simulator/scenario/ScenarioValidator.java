@@ -46,13 +46,15 @@ final class ScenarioValidator {
         within(seedNodes, members);
         within(engine.older(), members);
         within(engine.rustLike(), members);
+        engine.regions().groups().forEach(group -> within(group, members));
+        engine.rollout().ifPresent(rollout -> check(rollout, members, duration, engine.interval()));
         for (Scenario.Step step : steps) {
             require(
                     !step.at().isNegative(),
                     "expected an action time that is not negative, got " + QuantityFormat.text(step.at()));
             members(step.action()).forEach(set -> within(set, members));
         }
-        Duration quiet = end(Duration.ZERO, steps);
+        Duration quiet = end(Duration.ZERO, engine, steps);
         require(
                 quiet.compareTo(duration) <= 0,
                 "the last action ends at " + QuantityFormat.text(quiet) + ", after the duration of "
@@ -60,6 +62,20 @@ final class ScenarioValidator {
         for (Expectation expectation : expectations) {
             check(expectation, members, duration, quiet);
         }
+    }
+
+    private static void check(Rollout rollout, int members, Duration duration, Duration interval) {
+        within(rollout.who(), members);
+        Duration idle = interval.multipliedBy(Rollout.IDLE_ROUNDS);
+        require(
+                !rollout.checks().contains(LawBook.IDLE_TRAFFIC) || rollout.at().compareTo(idle) >= 0,
+                "idle traffic is measured for " + QuantityFormat.text(idle) + " before the rollout, which begins at "
+                        + QuantityFormat.text(rollout.at()) + "; begin it later");
+        require(
+                rollout.checkedAt(interval).compareTo(duration) <= 0,
+                "expected a duration of at least " + QuantityFormat.text(rollout.checkedAt(interval))
+                        + " for the rollout, got " + QuantityFormat.text(duration)
+                        + "; raise 'duration' or 'at-most', or remove that setting");
     }
 
     private static void check(Expectation expectation, int members, Duration duration, Duration quiet) {
@@ -82,8 +98,9 @@ final class ScenarioValidator {
     }
 
     /** {@return the time at which the last action ends, but no earlier than {@code min}} */
-    static Duration end(Duration min, List<Scenario.Step> steps) {
-        return steps.stream().map(Scenario.Step::end).reduce(min, ScenarioValidator::later);
+    static Duration end(Duration min, EngineSettings engine, List<Scenario.Step> steps) {
+        Duration replaced = engine.rollout().map(Rollout::end).orElse(min);
+        return steps.stream().map(Scenario.Step::end).reduce(later(min, replaced), ScenarioValidator::later);
     }
 
     /** {@return the deadline of an expectation, given that the last action ends at {@code quiet}} */

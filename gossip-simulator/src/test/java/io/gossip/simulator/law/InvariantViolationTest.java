@@ -38,8 +38,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Violates each invariant, and checks that exactly this invariant is reported. */
 class InvariantViolationTest {
-    /** These need package-private access, and are violated in {@code SimulationTest} and {@code ExplorerTest}. */
-    private static final Set<String> TESTED_ELSEWHERE = Set.of(LawBook.TOTAL, LawBook.DETERMINISM);
+    /** These are violated in {@code SimulationTest}, {@code ExplorerTest} and {@code RolloutTest}. */
+    private static final Set<String> TESTED_ELSEWHERE =
+            Set.of(LawBook.TOTAL, LawBook.DETERMINISM, LawBook.EXACT_EVENTS, LawBook.IDLE_TRAFFIC);
 
     private static final String UNDELIVERABLE_VALUE = """
             network datagram-limit 1472

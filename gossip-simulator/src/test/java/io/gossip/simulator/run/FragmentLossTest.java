@@ -26,8 +26,8 @@ class FragmentLossTest {
     @CsvSource({"1472, 0.98", "65507, 0.40"})
     void losesADatagramWithAnyOfItsFragments(int datagramBytes, double share) {
         Scenario scenario = Scenario.parse("scenario lossy\nnetwork loss per-fragment 2% mtu 1500");
-        NetworkFaultModel network =
-                new NetworkFaultModel(new SimulatedMember[3], scenario.network(), new SplittableRandom(1));
+        NetworkFaultModel network = new NetworkFaultModel(
+                new SimulatedMember[3], scenario.network(), scenario.engine().regions(), new SplittableRandom(1));
 
         double arrived = IntStream.range(0, 20_000)
                 .map(i -> network.copies(1, 2, datagramBytes))
