@@ -12,8 +12,7 @@ import io.gossip.cluster.internal.lifecycle.AdminHook;
 import io.gossip.cluster.internal.lifecycle.ClusterManagerRuntime;
 import io.gossip.cluster.internal.maps.KindConflictCheckingMap;
 import io.gossip.cluster.internal.maps.MapKindConflictDetector;
-import io.gossip.cluster.internal.vertx.BusConnections;
-import io.gossip.cluster.internal.vertx.EventBusSharedSecretTls;
+import io.gossip.cluster.internal.vertx.BusHooks;
 import io.gossip.core.identity.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -85,7 +84,7 @@ public class GossipClusterManager implements ClusterManager {
     private volatile @Nullable EventBusMemberAndConsumerRegistry members;
     private volatile @Nullable ClusterManagerRuntime runtime;
     private volatile @Nullable SharedKeyedBusState keyed;
-    private volatile @Nullable EventBusSharedSecretTls tls;
+    private volatile @Nullable BusHooks hooks;
     private volatile @Nullable NodeInfo info;
     private volatile @Nullable ConsistentBackend consistent;
     private volatile boolean lacksConsistentModule;
@@ -193,18 +192,18 @@ public class GossipClusterManager implements ClusterManager {
         SharedKeyedBusState keyedBusState = new SharedKeyedBusState(
                 owner.getOrCreateContext(), this, () -> registry().reachable());
         keyed = keyedBusState;
+        BusHooks busHooks = newBusHooks(owner);
+        hooks = busHooks;
         Workers.IO
                 .call(owner, options::get) // it may read a file
                 .compose(own -> admin.listen(owner, own))
-                .compose(own -> ClusterManagerRuntime.start(owner, own, registry -> {
+                .compose(own -> ClusterManagerRuntime.start(owner, own, busHooks, registry -> {
                     listeners.listenTo(registry);
                     registry.keyedRoutes(keyedBusState.routes());
                     members = registry;
                 }))
                 .compose(joined -> {
                     runtime = joined;
-                    tls = EventBusSharedSecretTls.of(owner, joined.node());
-                    BusConnections.of(joined.node()).install(tls);
                     return joined.listEventualMaps(eventualMaps)
                             .compose(listed -> joined.join())
                             .compose(ready -> joinGroup(joined))
@@ -212,6 +211,11 @@ public class GossipClusterManager implements ClusterManager {
                 })
                 .recover(failure -> Future.<Void>future(this::leave).transform(left -> Future.failedFuture(failure)))
                 .onComplete(promise);
+    }
+
+    /** Tests override this method to observe or refuse the patches. */
+    BusHooks newBusHooks(Vertx owner) {
+        return new BusHooks(owner);
     }
 
     private Future<Void> joinGroup(ClusterManagerRuntime joined) {
@@ -281,7 +285,7 @@ public class GossipClusterManager implements ClusterManager {
 
     @Override
     public void setNodeInfo(NodeInfo own, Completable<Void> promise) {
-        Objects.requireNonNull(tls, ClusterManagerLookup.NOT_JOINED).verify();
+        Objects.requireNonNull(hooks, ClusterManagerLookup.NOT_JOINED).verify();
         whileJoined(
                 running -> announce(running, AdvertisedEventBusAddress.resolve(own, running.node())),
                 admin.serveAfter(promise, node()));

@@ -64,6 +64,23 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyBusHooksPatchesTheEventBus() {
+        // SentBodies changes single messages, and only BusHooks creates it.
+        assertThat(topLevelClassesThat(useClasses("java.lang.reflect.Field").or(use("java.lang.invoke..", "sun.misc.."))))
+                .containsOnly(INTERNAL + "vertx.BusHooks", INTERNAL + "vertx.SentBodies");
+        assertThat(CLASSES.get(INTERNAL + "vertx.SentBodies").getMethodCallsToSelf())
+                .filteredOn(call -> call.getName().equals("of"))
+                .extracting(call -> call.getOriginOwner().getSimpleName())
+                .containsOnly("BusHooks");
+    }
+
+    @Test
+    void everySocketOfTheEventBusComesFromOneClient() {
+        assertThat(topLevelClassesThat(useClasses(".*\\.(NetClient|ClientTlsHandshake)")))
+                .containsOnly(INTERNAL + "vertx.BusHooks", INTERNAL + "vertx.BusClient");
+    }
+
+    @Test
     void theKeyedBusUsesOnlyThePublicApiOfVertx() {
         classes()
                 .that(use("..internal.vertx.."))

@@ -3,8 +3,9 @@ package io.gossip.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.internal.vertx.BusConnections;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -18,6 +19,7 @@ import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -175,8 +177,16 @@ class JoinAndLeaveIT {
         listen(other, "a").await();
         vertx.eventBus().sender("a").write("before").await();
 
-        BusConnections.of(Objects.requireNonNull(GossipClusterManager.of(vertx).node()))
-                .reconnect(manager(other).getNodeId());
+        GossipNode asking =
+                Objects.requireNonNull(GossipClusterManager.of(other).node());
+        String key = EventBusReservedKeys.RECONNECT_PREFIX + manager(vertx).getNodeId();
+        asking.withState(access -> access.setReserved(key, Optional.of("1"))).await();
+        GossipNode asked = Objects.requireNonNull(GossipClusterManager.of(vertx).node());
+        while (asked.withState(access -> access.getVersioned(asking.self(), key))
+                .await()
+                .isEmpty()) {
+            vertx.timer(10).await();
+        }
         vertx.eventBus().send("a", "after");
 
         Future.all(reconnected.future(), oldClosed.future()).await();

@@ -18,8 +18,8 @@ import io.gossip.cluster.internal.status.GroupCheck;
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.cluster.internal.status.StateVersionAckTracker;
 import io.gossip.cluster.internal.vertx.BusConnections;
+import io.gossip.cluster.internal.vertx.BusHooks;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
-import io.gossip.cluster.internal.vertx.EventBusOptionsAccessor;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.keys.Setup;
 import io.gossip.common.internal.lifecycle.AfterVote;
@@ -172,11 +172,11 @@ public final class ClusterManagerRuntime {
      * @return the running node, once it observes all changes of the cluster
      */
     public static Future<ClusterManagerRuntime> start(
-            Vertx vertx, GossipNodeOptions options, Consumer<EventBusMemberAndConsumerRegistry> onCreated) {
-        EventBusOptionsAccessor.useKeepAlive(vertx);
-        EventBusOptionsAccessor.usePort(vertx, options.getBusPort());
-        ClusterManagerAddressHints addressHints =
-                new ClusterManagerAddressHints(true, EventBusOptionsAccessor.clusterHost(vertx));
+            Vertx vertx,
+            GossipNodeOptions options,
+            BusHooks hooks,
+            Consumer<EventBusMemberAndConsumerRegistry> onCreated) {
+        ClusterManagerAddressHints addressHints = new ClusterManagerAddressHints(true, hooks.clusterHost());
         Environment environment = Environment.of(vertx);
         DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
         // A node has a peer port only if some option asks for one.
@@ -195,22 +195,21 @@ public final class ClusterManagerRuntime {
                                     environment::nanoTime,
                                     (millis, task) -> TimerHandleFactory.setTimer(context, millis, task));
                             onCreated.accept(members);
-                            return new ClusterManagerRuntime(vertx, loop, node, members).observeCluster();
+                            return new ClusterManagerRuntime(vertx, loop, node, members).observeCluster(hooks);
                         })
                         .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)))));
     }
 
-    private Future<ClusterManagerRuntime> observeCluster() {
-        ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
-        NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
-        NodeInternals.of(node).attach(BusUsage.Source.class, busBacklog);
-        NodeInternals.of(node).attach(BusConnections.class, busConnections);
+    private Future<ClusterManagerRuntime> observeCluster(BusHooks hooks) {
         boolean keepsConsumers =
                 !node.options().getPauseTimeout().isZero() || node.options().isKeepMessages();
-        if (busConnections.avoidUnresponsive(keepsConsumers) && keepsConsumers) {
+        if (hooks.install(node, busConnections, keepsConsumers) && keepsConsumers) {
             members.keepPausedConsumers();
             members.keepMessages(node.options().isKeepMessages());
         }
+        ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
+        NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
+        NodeInternals.of(node).attach(BusUsage.Source.class, busBacklog);
         NodeInternals.of(node).attach(Reachable.class, members::reachable);
         NodeInternals.of(node)
                 .beforeClose(

@@ -2,8 +2,6 @@
 package io.gossip.cluster.internal.vertx;
 
 import io.vertx.core.Completable;
-import io.vertx.core.eventbus.EventBus;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -35,17 +33,13 @@ final class AvoidingSelector {
         this.avoided = avoided;
     }
 
-    /** Wraps the selector of a bus that has not started yet. {@code avoided} has thread-safe views of Vert.x node ids, the worst choice first. */
-    static void install(EventBus bus, List<Set<String>> avoided) throws ReflectiveOperationException {
-        Field field = EventBusPrivateFieldAccessor.find(bus, "nodeSelector");
-        Class<?> type = field.getType();
-        AvoidingSelector selector = new AvoidingSelector(type, field.get(bus), avoided);
-        field.set(
-                bus,
-                Proxy.newProxyInstance(
-                        type.getClassLoader(),
-                        new Class<?>[] {type},
-                        (proxy, method, arguments) -> selector.invoke(method, arguments)));
+    /** Wraps a selector of the given interface. {@code avoided} has thread-safe views of Vert.x node ids, the worst choice first. */
+    static Object wrap(Class<?> type, Object delegate, List<Set<String>> avoided) throws NoSuchMethodException {
+        AvoidingSelector selector = new AvoidingSelector(type, delegate, avoided);
+        return Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> selector.invoke(method, arguments));
     }
 
     @SuppressWarnings("unchecked") // the type of the parameter

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * larger than its frame. Completing the promise early would report a lost message as written, and clearing the body would break a
  * publication whose other recipients still need it. So the promise gets a copy of the message without the body.
  *
+ * <p>That field of the promise is final. {@link BusHooks} creates this object only after the JVM has let it write such a field.
+ *
  * <p><b>Threads:</b> thread-safe.
  */
 final class SentBodies {

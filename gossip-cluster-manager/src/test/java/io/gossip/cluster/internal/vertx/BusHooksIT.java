@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
-class EventBusOptionsAccessorIT {
+class BusHooksIT {
     private final List<Vertx> running = new ArrayList<>();
 
     @AfterEach
@@ -52,7 +52,7 @@ class EventBusOptionsAccessorIT {
                 new GossipNodeOptions(),
                 new EventBusOptions().setHost("127.0.0.1").setClusterPublicHost("localhost"));
 
-        assertThat(running).map(EventBusOptionsAccessor::clusterHost).containsExactly("127.0.0.1", null);
+        assertThat(running).map(vertx -> new BusHooks(vertx).clusterHost()).containsExactly("127.0.0.1", null);
     }
 
     private static NodeInfo info(GossipClusterManager manager) {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The clustered event bus of members that have a shared secret. */
 @Timeout(300)
-class EventBusSharedSecretTlsIT {
+class BusTlsIT {
     private static final String OLD = "0123456789abcdef0123456789abcdef";
     private static final String NEW = "fedcba9876543210fedcba9876543210";
     private static final Logger LOG = Logger.getLogger(GossipClusterManager.class.getName());
