@@ -66,7 +66,8 @@ class ArchitectureTest {
     @Test
     void onlyBusHooksPatchesTheEventBus() {
         // SentBodies changes single messages, and only BusHooks creates it.
-        assertThat(topLevelClassesThat(useClasses("java.lang.reflect.Field").or(use("java.lang.invoke..", "sun.misc.."))))
+        assertThat(topLevelClassesThat(
+                        useClasses("java.lang.reflect.Field").or(use("java.lang.invoke..", "sun.misc.."))))
                 .containsOnly(INTERNAL + "vertx.BusHooks", INTERNAL + "vertx.SentBodies");
         assertThat(CLASSES.get(INTERNAL + "vertx.SentBodies").getMethodCallsToSelf())
                 .filteredOn(call -> call.getName().equals("of"))

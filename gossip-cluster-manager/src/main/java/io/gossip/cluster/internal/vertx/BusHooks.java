@@ -127,7 +127,7 @@ public final class BusHooks {
             }
             if (needsPort) {
                 throw new IllegalStateException(
-                        "Cannot apply bus-port, because the options of the event bus are not accessible. "
+                        "Cannot apply bus-port, because the options of the event bus cannot be changed. "
                                 + remedy(inaccessible)
                                 + ". Or remove bus-port and call EventBusOptions.setPort instead",
                         inaccessible);
@@ -233,6 +233,11 @@ public final class BusHooks {
     }
 
     private static String remedy(Exception cause) {
+        if (cause instanceof IllegalAccessException) { // an accessible field has no other reason for it
+            Module own = BusHooks.class.getModule();
+            return "The JVM refuses to write a final field of Vert.x. Start it with --enable-final-field-mutation="
+                    + (own.isNamed() ? own.getName() : "ALL-UNNAMED");
+        }
         return "Use Vert.x 5.0 to 5.2 and, on the module path, add " + ADD_OPENS;
     }
 }

@@ -85,6 +85,10 @@ public final class VertxLauncher {
             if (executor != null) { // from JDK 21 on
                 field(executor, "threadFactory").set(executor, rejecting);
             }
+        } catch (IllegalAccessException refused) {
+            throw new IllegalStateException(
+                    "gossip-junit must write final fields of Vert.x, which the JVM refuses. Start it with --enable-final-field-mutation=ALL-UNNAMED",
+                    refused);
         } catch (ReflectiveOperationException e) {
             throw VertxSupport.unsupported(e);
         }
