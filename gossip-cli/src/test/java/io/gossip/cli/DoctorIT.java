@@ -3,7 +3,7 @@ package io.gossip.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -111,7 +111,7 @@ final class DoctorIT {
         List<Problem> problems = List.of(new Problem(Kind.MAP_FULL, "The maps are full"));
         ClusterManagerStatus status =
                 new ClusterManagerStatus(problems, List.of(), 0, 0, List.of(), List.of(), 0, Map.of());
-        NodeInternals.of(started).attach(ClusterManagerStatusSupplier.class, () -> status);
+        Ports.setManager(started, () -> status);
 
         assertFinds(one.run("doctor"), "problem: the maps are full");
 

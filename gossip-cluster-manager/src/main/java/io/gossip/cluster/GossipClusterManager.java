@@ -293,9 +293,7 @@ public class GossipClusterManager implements ClusterManager {
 
     private Future<Void> announce(ClusterManagerRuntime running, NodeInfo own) {
         if (info == null) { // the last step of the start, and the first one that knows the port of the bus
-            NodeStartupInfo startup = NodeInternals.of(running.node())
-                    .extension(NodeStartupInfo.class)
-                    .orElseThrow();
+            NodeStartupInfo startup = NodeInternals.of(running.node()).startup();
             LOG.log(
                     Level.INFO,
                     startup.logLine(

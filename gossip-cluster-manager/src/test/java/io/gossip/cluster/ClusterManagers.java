@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +47,7 @@ public final class ClusterManagers {
     }
 
     public static ClusterManagerStatus status(GossipClusterManager manager) {
-        return NodeInternals.of(Objects.requireNonNull(manager.node()))
-                .extension(ClusterManagerStatusSupplier.class)
+        return Ports.manager(Objects.requireNonNull(manager.node()))
                 .orElseThrow()
                 .status();
     }

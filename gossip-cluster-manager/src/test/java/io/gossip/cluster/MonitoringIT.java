@@ -4,14 +4,13 @@ package io.gossip.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
@@ -149,8 +148,7 @@ class MonitoringIT {
     private void report(List<Problem> problems, List<MapUsage> maps) {
         ClusterManagerStatus status =
                 new ClusterManagerStatus(problems, maps, 0, 1 << 20, List.of(), List.of(), 0, Map.of());
-        NodeInternals.of(Objects.requireNonNull(manager.node()))
-                .attach(ClusterManagerStatusSupplier.class, () -> status);
+        Ports.setManager(Objects.requireNonNull(manager.node()), () -> status);
     }
 
     private static int serveReadiness(Vertx vertx) {

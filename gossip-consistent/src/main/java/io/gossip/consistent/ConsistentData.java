@@ -1,14 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.common.internal.lifecycle.Draining;
-import io.gossip.common.internal.lifecycle.LockUse;
 import io.gossip.common.internal.serialization.UnreadableSessions;
-import io.gossip.common.internal.status.ConsistentBytes;
-import io.gossip.common.internal.status.ConsistentCapacity;
-import io.gossip.common.internal.status.LockHealth;
-import io.gossip.common.internal.status.StorageAdmin;
-import io.gossip.common.internal.status.VoterReadiness;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
 import io.gossip.consistent.internal.member.RaftGroupMember;
@@ -28,6 +22,7 @@ import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.NodeLocal;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -68,6 +63,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class ConsistentData implements GroupPart {
+    private static final NodeLocal<Joined> JOINED = new NodeLocal<>(Joined::new);
+
     private static final int VOTERS = 3;
 
     /** The number of log entries between two snapshots. A snapshot of 100,000 map entries takes about 10 ms. */
@@ -135,10 +132,8 @@ public final class ConsistentData implements GroupPart {
                 .orElseThrow(
                         () -> new IllegalStateException(
                                 "Cannot use consistent data: this member has left the cluster. Use it only until Vert.x is closed"));
-        Future<ConsistentData> joined = NodeInternals.of(node)
-                .attachIfAbsent(Joined.class, Joined::new)
-                .instance
-                .get();
+        Future<ConsistentData> joined =
+                NodeInternals.of(node).local(JOINED).instance.get();
         if (joined == null || !joined.succeeded()) {
             throw new IllegalStateException("Cannot use consistent data: it is not enabled. Set expected-members"
                     + " (GOSSIP_EXPECTED_MEMBERS) on all members, to their number at the first start of the cluster");
@@ -167,7 +162,7 @@ public final class ConsistentData implements GroupPart {
                             "Cannot join the Raft group: expectedMembers must be set to the number of members at the first start of the cluster"));
         }
         Promise<ConsistentData> created = Promise.promise();
-        Joined joined = NodeInternals.of(node).attachIfAbsent(Joined.class, Joined::new);
+        Joined joined = NodeInternals.of(node).local(JOINED);
         Future<ConsistentData> existing = joined.instance.compareAndExchange(null, created.future());
         if (existing == null) {
             // Called from the node's context, so that its handlers run there even if that is a dedicated event loop.
@@ -197,23 +192,11 @@ public final class ConsistentData implements GroupPart {
         return GossipRaftMemberEnvironment.join(node, settings).map(joined -> {
             ConsistentData data = new ConsistentData(node, settings, joined);
             node.termination().onComplete(ended -> joined.context().runOnContext(now -> data.stop()));
-            NodeInternals.of(node).attach(ConsistentDirectory.class, data.directory);
-            NodeInternals.of(node).attach(ConsistentCapacity.class, data.directory);
-            NodeInternals.of(node).attach(LockUse.class, data.member::mayBeHolder);
-            NodeInternals.of(node).attach(LockHealth.class, data.locks.orphans());
-            NodeInternals.of(node)
-                    .attach(StorageAdmin.class, new RaftStorageAdmin(joined.monitor(), data.backups, data.operations));
-            NodeInternals.of(node)
-                    .attach(
-                            ConsistentBytes.class,
-                            () -> data.operations.run(
-                                    () -> CompletableFuture.completedFuture(data.member.stateBytes())));
+            RaftStorageAdmin storage = new RaftStorageAdmin(joined.monitor(), data.backups, data.operations);
+            Ports.setGroup(
+                    node,
+                    new RaftGroupPort(data.member, data.operations, data.locks.orphans(), data.directory, storage));
             NodeInternals.of(node).registerGroup(data);
-            NodeInternals.of(node).attach(Draining.class, () -> data.operations.run(data.member::drain));
-            NodeInternals.of(node)
-                    .attach(
-                            VoterReadiness.class,
-                            isPatient -> data.operations.run(() -> data.member.awaitVoters(isPatient)));
             return data;
         });
     }

@@ -3,7 +3,6 @@ package io.gossip.consistent;
 
 import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.common.internal.status.Explanation;
-import io.gossip.common.internal.status.LockHealth;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * has been idle for a lease, which is the time that requests under way also get after a crash. That is running time, so that
  * a pause does not use it up.
  */
-final class OrphanedLocks implements LockHealth {
+final class OrphanedLocks {
     private static final long TICK_MILLIS = 250;
     private static final int MAX_NAMES = 10;
     private static final int MAX_NAME_CHARACTERS = 200;
@@ -48,8 +47,8 @@ final class OrphanedLocks implements LockHealth {
         environment.setTimer(TICK_MILLIS, instance::tick);
     }
 
-    @Override
-    public Optional<Problem> problem() {
+    /** {@return the current problem} Thread-safe, and never blocks. */
+    Optional<Problem> problem() {
         List<Explanation> troubles = instances.stream()
                 .map(instance -> instance.trouble)
                 .filter(Objects::nonNull)

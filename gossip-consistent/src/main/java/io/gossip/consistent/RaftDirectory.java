@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
-import io.gossip.common.internal.status.ConsistentCapacity;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -22,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the reports of voters into the public listings, and limits how many requests are unfinished. Thread-safe. */
-final class RaftDirectory implements ConsistentDirectory, ConsistentCapacity {
+final class RaftDirectory implements ConsistentDirectory {
     /** Bounds the work that listings can put ahead of a lease's renewal, here and at the voter. */
     private static final int MAX_REQUESTS = 16;
 
@@ -35,8 +34,8 @@ final class RaftDirectory implements ConsistentDirectory, ConsistentCapacity {
         this.operations = operations;
     }
 
-    @Override
-    public Optional<Problem> problem() {
+    /** {@return the problem of a full state, as of at most two seconds ago} It does not involve the node's event loop. */
+    Optional<Problem> problem() {
         return Optional.ofNullable(environment.fullness())
                 .map(message -> new Problem(ClusterManagerStatus.Kind.CONSISTENT_FULL, message));
     }

@@ -6,7 +6,9 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.gossip.testkit.ArchitectureChecks.ownersOfNodeLocals;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +23,12 @@ class ArchitectureTest {
     @Test
     void packagesHaveNoCycles() {
         slices().matching("io.gossip.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** What another module needs belongs in one of the two ports. */
+    @Test
+    void onlyTheListedClassesKeepStateOnANode() {
+        assertThat(ownersOfNodeLocals(CLASSES)).containsOnly("ConsistentData");
     }
 
     @Test

@@ -26,8 +26,10 @@ import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.DeprecatedPeerChannelAdapter;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.peer.PeerStreamEndpoint;
+import io.gossip.transport.internal.persistence.DirectoryStore;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
+import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.gossip.transport.internal.vertx.CancellableSubscriptionExecutor;
 import io.gossip.transport.internal.vertx.MinimumVertxVersionCheck;
@@ -83,25 +85,27 @@ public final class GossipNode {
     private final @Nullable PeerPortConnectionManager port;
     private final NodeContextInvoker invoker;
     private final Handover handover;
-    private final NodeInternals internals = new Internals();
+    private final NodeInternals internals;
     private volatile Consumer<Boolean> onCloseBegin = isClose -> {};
     private volatile Supplier<Future<Void>> beforeClose = Future::succeededFuture;
 
     GossipNode(
             NodeEventLoopContext context,
-            NodeIdentity self,
+            NodeStartupInfo startup,
+            @Nullable DirectoryStore directory,
             SocketReopenSupervisor socket,
             @Nullable NodeStateRecorder persistence,
             EngineDriver driver,
             @Nullable PeerPortConnectionManager port) {
         this.context = context;
-        this.self = self;
+        this.self = startup.self();
         this.socket = socket;
         this.persistence = persistence;
         this.driver = driver;
         this.port = port;
         invoker = new NodeContextInvoker(context, driver::isRunning, driver.ended());
         handover = new Handover(driver.ended());
+        internals = new Internals(startup, directory);
     }
 
     /**
@@ -580,6 +584,24 @@ public final class GossipNode {
     }
 
     private final class Internals extends NodeInternals {
+        private final NodeStartupInfo startup;
+        private final @Nullable DirectoryStore directory;
+
+        Internals(NodeStartupInfo startup, @Nullable DirectoryStore directory) {
+            this.startup = startup;
+            this.directory = directory;
+        }
+
+        @Override
+        public NodeStartupInfo startup() {
+            return startup;
+        }
+
+        @Override
+        public Optional<DirectoryStore> directory() {
+            return Optional.ofNullable(directory);
+        }
+
         @Override
         public NodeHealth health() {
             return driver.health();

@@ -357,7 +357,8 @@ final class NodeStarter {
         if (port != null) {
             driver.ended().onComplete(ended -> port.close());
         }
-        GossipNode node = new GossipNode(context, engine.config().self(), socket, memory, driver, port);
+        NodeStartupInfo startup = startupInfo(engine.config().self(), socket.address(), port);
+GossipNode node = new GossipNode(context, startup, directory, socket, memory, driver, port);
         if (!context.closeWithOwner(node::close)) {
             throw new IllegalStateException(
                     "Cannot start the gossip node, because Vert.x is closed or the calling verticle was undeployed."
@@ -365,11 +366,6 @@ final class NodeStarter {
         }
         if (keyring != null) {
             keyring.setSnapshotSource(node::snapshot);
-        }
-        NodeStartupInfo startup = startupInfo(engine.config().self(), socket.address(), port);
-        NodeInternals.of(node).attach(NodeStartupInfo.class, startup);
-        if (directory != null) {
-            NodeInternals.of(node).attach(DirectoryStore.class, directory);
         }
         ZstdAvailability.nativeFailure()
                 .ifPresent(reason -> logger.log(

@@ -124,6 +124,14 @@ class ArchitectureTest {
                 .isEmpty();
     }
 
+    @Test
+    void nodeInternalsFindsNothingByItsType() {
+        assertThat(TRANSPORT.get(ROOT + ".internal.node.NodeInternals").getMembers())
+                .isNotEmpty()
+                .noneMatch(member ->
+                        member.getAllInvolvedRawTypes().stream().anyMatch(type -> type.isEquivalentTo(Class.class)));
+    }
+
     private static String topLevelName(JavaClass type) {
         return type.getEnclosingClass().map(ArchitectureTest::topLevelName).orElseGet(type::getSimpleName);
     }

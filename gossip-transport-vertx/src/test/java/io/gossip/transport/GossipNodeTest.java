@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.transport.internal.node.NodeLocal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.Effect;
@@ -100,18 +101,14 @@ class GossipNodeTest {
     }
 
     @Test
-    void findsTheLatestExtensionUnderTheTypeItWasAttachedWith() {
-        GossipNode node = fixture.start(fixture.options("x"));
-        assertThat(NodeInternals.of(node).extension(CharSequence.class)).isEmpty();
+    void keepsOneLocalObjectForEachNodeAndKey() {
+NodeInternals node = NodeInternals.of(fixture.start(fixture.options("x")));
+NodeInternals other = NodeInternals.of(fixture.start(fixture.options("y")));
+NodeLocal<Object> key = new NodeLocal<>(Object::new);
+Object first = node.local(key);
 
-        NodeInternals.of(node).attach(CharSequence.class, "first");
-        NodeInternals.of(node).attach(CharSequence.class, "second");
-
-        assertThat(NodeInternals.of(node).extension(CharSequence.class)).contains("second");
-        assertThat(NodeInternals.of(node).extension(String.class)).isEmpty();
-        assertThat(NodeInternals.of(fixture.start(fixture.options("y"))).extension(CharSequence.class))
-                .isEmpty();
-    }
+assertThat(first).isSameAs(node.local(key)).isNotSameAs(other.local(key)).isNotSameAs(node.local(new NodeLocal<>(Object::new)));
+}
 
     @Test
     @SuppressWarnings("deprecation")

@@ -392,7 +392,7 @@ class NodeAddressSelectorTest {
     }
 
     private static NodeStartupInfo startupInfo(GossipNode node) {
-        return NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow();
+        return NodeInternals.of(node).startup();
     }
 
     /** Disables liveness connections, because the peer port would be a real socket. */

@@ -3,12 +3,11 @@ package io.gossip.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
@@ -63,7 +62,7 @@ class BlockedLoopTest {
     void theProbesAndTheGaugesFailUntilTheLoopRunsAgain() {
         ClusterManagerStatus healthy =
                 new ClusterManagerStatus(List.of(), List.of(), 0, 1, List.of(), List.of(), 0, Map.of());
-        NodeInternals.of(server.node()).attach(ClusterManagerStatusSupplier.class, () -> healthy);
+        Ports.setManager(server.node(), () -> healthy);
         WebFixture.await("both gauges are 1", () -> gauges().equals(List.of(1.0, 1.0)));
 
         server.node().withState(access -> unblocked.join());

@@ -3,7 +3,7 @@ package io.gossip.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
@@ -71,7 +71,7 @@ class MapStatusResourceTest {
                 List.of("old"),
                 3,
                 Map.of(Operation.WRITE, 4L));
-        NodeInternals.of(server.node()).attach(ClusterManagerStatusSupplier.class, () -> status);
+        Ports.setManager(server.node(), () -> status);
     }
 
     @Test

@@ -4,7 +4,7 @@ package io.gossip.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.GossipOptions;
@@ -12,7 +12,6 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.web.internal.monitoring.PrometheusMetricsResource;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.micrometer.core.instrument.Gauge;
@@ -157,7 +156,7 @@ class MetricsTest {
         List<ClusterManagerStatus.MapUsage> maps = List.of(new ClusterManagerStatus.MapUsage("sessions", 1, 1));
         ClusterManagerStatus status =
                 new ClusterManagerStatus(List.of(), maps, 0, 1, List.of(), List.of(), 0, Map.of());
-        NodeInternals.of(server.node()).attach(ClusterManagerStatusSupplier.class, () -> status);
+        Ports.setManager(server.node(), () -> status);
         WebFixture.await(server.node()
                 .withState(access -> access.setReserved(ReservedKeys.SINGLETONS + "job", Optional.of("running 1"))));
         WebFixture.await("the cluster manager's meters", () -> scrape(server).contains("gossip_map_bytes"));

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.sessions;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.node.NodeInternals;
 import java.util.Objects;
 
 /**
@@ -13,25 +12,28 @@ import java.util.Objects;
  * timeout or a lagging member.
  */
 final class AcknowledgementProbe {
-    private final ClusterManagerStatusSupplier monitor;
+    private final GossipNode node;
     private final ClusterManagerStatus before;
 
     AcknowledgementProbe(GossipNode node) {
-        monitor = NodeInternals.of(node)
-                .extension(ClusterManagerStatusSupplier.class)
-                .orElseThrow();
-        before = monitor.status();
+        this.node = node;
+        before = status();
     }
 
     int laggingMembers() {
-        return monitor.status().laggingMembers().size();
+        return status().laggingMembers().size();
     }
 
     boolean allAcknowledged() {
-        ClusterManagerStatus after = monitor.status();
+        ClusterManagerStatus after = status();
         return before.laggingMembers().isEmpty()
                 && after.laggingMembers().isEmpty()
                 && Objects.equals(
                         before.timeouts().get(Operation.WRITE), after.timeouts().get(Operation.WRITE));
+    }
+
+    /** It also runs with the jars of earlier releases, which have this method too. */
+    private ClusterManagerStatus status() {
+        return Health.managerStatus(node).orElseThrow();
     }
 }

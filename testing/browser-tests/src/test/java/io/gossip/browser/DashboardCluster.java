@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.browser;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.eventbus.GossipOptions;
@@ -11,7 +11,6 @@ import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.web.GossipServer;
 import io.gossip.web.GossipServerOptions;
 import io.gossip.web.GossipWebOptions;
@@ -52,7 +51,7 @@ final class DashboardCluster implements AutoCloseable {
         void report(Problem... problems) {
             ClusterManagerStatus status = new ClusterManagerStatus(
                     List.of(problems), List.of(), 0, 1 << 20, List.of(), List.of(), 0, Map.of());
-            NodeInternals.of(server.node()).attach(ClusterManagerStatusSupplier.class, () -> status);
+            Ports.setManager(server.node(), () -> status);
         }
     }
 

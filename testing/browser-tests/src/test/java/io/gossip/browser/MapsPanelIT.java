@@ -3,13 +3,12 @@ package io.gossip.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
-import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -44,8 +43,7 @@ class MapsPanelIT {
             assertThat(browser.find("#maps").isDisplayed()).isFalse();
             assertThat(browser.find("#maps-link").isDisplayed()).isFalse();
 
-            NodeInternals.of(cluster.member(0).server().node())
-                    .attach(ClusterManagerStatusSupplier.class, () -> TROUBLED);
+            Ports.setManager(cluster.member(0).server().node(), () -> TROUBLED);
 
             browser.awaitText("#maps-view", MARKUP);
             assertThat(browser.text("#maps-view")).contains("vertx-web.sessions", "40,000", "48.0 MiB", "900 B");
@@ -61,7 +59,7 @@ class MapsPanelIT {
             browser.click("#maps-link");
             browser.screenshot("maps");
 
-            NodeInternals.of(cluster.member(0).server().node()).attach(ClusterManagerStatusSupplier.class, () -> EMPTY);
+            Ports.setManager(cluster.member(0).server().node(), () -> EMPTY);
 
             browser.awaitNoText("#maps-view", MARKUP);
             browser.awaitNoText("#problems", "problem: ");

@@ -15,7 +15,6 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -103,8 +102,7 @@ final class DurableCluster {
 
     /** Begins the handover of a process that exits; {@return completes when it may end} A simulated process has no shutdown hooks. */
     CompletableFuture<Void> drain(int host) {
-        return NodeInternals.of(Objects.requireNonNull(member(host).node()))
-                .extension(ExitHandover.class)
+        return ExitHandover.of(Objects.requireNonNull(member(host).node()))
                 .orElseThrow()
                 .run();
     }

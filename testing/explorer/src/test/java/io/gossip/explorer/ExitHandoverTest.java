@@ -9,7 +9,6 @@ import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Lock;
 import java.util.ArrayList;
@@ -35,8 +34,7 @@ class ExitHandoverTest {
 
     private static void drain(Fleet fleet, List<Member> members, int limitSeconds) {
         List<CompletableFuture<Void>> hooks = members.stream()
-                .map(member -> NodeInternals.of(Objects.requireNonNull(member.node()))
-                        .extension(ExitHandover.class)
+                .map(member -> ExitHandover.of(Objects.requireNonNull(member.node()))
                         .orElseThrow()
                         .run())
                 .toList();

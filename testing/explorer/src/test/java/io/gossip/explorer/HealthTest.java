@@ -25,7 +25,6 @@ import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
@@ -227,8 +226,8 @@ class HealthTest {
             }
             case RELOAD_REJECTED -> // the simulation has no admin server
                 cluster.start(2)
-                        .and(member -> NodeInternals.of(Objects.requireNonNull(member.node()))
-                                .attach(ReloadHealth.class, () -> List.of("admin-read-token-file")));
+                        .and(member -> ReloadHealth.attach(
+                                Objects.requireNonNull(member.node()), () -> List.of("admin-read-token-file")));
             case CLOCK_SKEW -> cluster.start(2).and(member -> member.host().jumpClock(ofMinutes(1)));
             case REMOVALS_FORGOTTEN ->
                 cluster.start(2, small).and(member -> {

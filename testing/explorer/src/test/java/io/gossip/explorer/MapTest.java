@@ -7,7 +7,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.MapFullException;
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.ManagerPort;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
@@ -18,7 +19,6 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import java.time.Duration;
@@ -109,10 +109,8 @@ class MapTest {
         });
     }
 
-    private static ClusterManagerStatusSupplier statusOf(Member member) {
-        return NodeInternals.of(Objects.requireNonNull(member.node()))
-                .extension(ClusterManagerStatusSupplier.class)
-                .orElseThrow();
+    private static ManagerPort statusOf(Member member) {
+        return Ports.manager(Objects.requireNonNull(member.node())).orElseThrow();
     }
 
     @Test

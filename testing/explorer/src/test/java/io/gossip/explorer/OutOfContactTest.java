@@ -6,7 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
@@ -17,7 +17,6 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.ext.web.Session;
@@ -56,8 +55,7 @@ class OutOfContactTest {
     }
 
     private static List<String> lagging(Member writer) {
-        return NodeInternals.of(requireNonNull(writer.node()))
-                .extension(ClusterManagerStatusSupplier.class)
+        return Ports.manager(requireNonNull(writer.node()))
                 .orElseThrow()
                 .summary()
                 .laggingMembers();

@@ -5,11 +5,10 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.common.internal.status.ConsistentBytes;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,10 +103,8 @@ class SlowLinkTest {
     }
 
     private static long stateBytes(Simulation simulation, Member member) {
-        return simulation.await(member.call(vertx -> NodeInternals.of(Objects.requireNonNull(member.node()))
-                .extension(ConsistentBytes.class)
-                .orElseThrow()
-                .read()));
+        return simulation.await(member.call(vertx ->
+                Ports.group(Objects.requireNonNull(member.node())).orElseThrow().bytes()));
     }
 
     @ParameterizedTest

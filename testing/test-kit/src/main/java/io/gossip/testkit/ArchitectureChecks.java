@@ -6,6 +6,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.PackageMatchers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.Collections;
@@ -93,6 +94,22 @@ public final class ArchitectureChecks {
                 throw new AssertionError("there is a cycle among the packages " + uses);
             }
         }
+    }
+
+    /** Returns the simple names of the classes that keep state on a node, and checks that none of them shares its key. */
+    public static Set<String> ownersOfNodeLocals(JavaClasses types) {
+        Set<String> owners = new TreeSet<>();
+        types.stream()
+                .flatMap(type -> type.getMembers().stream())
+                .filter(member -> member.getAllInvolvedRawTypes().stream()
+                        .anyMatch(type -> type.getSimpleName().equals("NodeLocal")))
+                .forEach(member -> {
+                    if (!member.getModifiers().contains(JavaModifier.PRIVATE)) {
+                        throw new AssertionError(member.getFullName() + " must be private");
+                    }
+                    owners.add(member.getOwner().getSimpleName());
+                });
+        return owners;
     }
 
     private static String relativePackage(String className, String root) {

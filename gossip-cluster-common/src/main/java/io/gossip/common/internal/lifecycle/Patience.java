@@ -6,6 +6,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Decides which silent members a leaving member waits for, with its map entries and with its Raft vote alike. */
 public final class Patience {
+    /** The key of a member whose process exits. It is nobody's heir, but unlike a closing member, it still gets all its messages. */
+    public static final String DRAINING_KEY = "gossip:draining";
+
     /** How long a leave waits for silent members, in running time. It is below the 30 s that Kubernetes gives a pod by default. */
     public static final long TIMEOUT_MILLIS = 25_000;
 
@@ -22,7 +25,7 @@ public final class Patience {
 
     /** {@return whether a member has announced that it stops, so that it is nobody's heir} */
     public static boolean isStopping(Member member) {
-        return member.announces(Member.CLOSING) || member.announces(Draining.KEY);
+        return member.announces(Member.CLOSING) || member.announces(DRAINING_KEY);
     }
 
     /** {@return whether a leaving member may hope that this one takes its data} */

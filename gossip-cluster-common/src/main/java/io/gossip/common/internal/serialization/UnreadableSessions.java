@@ -4,6 +4,7 @@ package io.gossip.common.internal.serialization;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.NodeLocal;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
@@ -18,6 +19,8 @@ import java.util.Set;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class UnreadableSessions {
+    private static final NodeLocal<UnreadableSessions> OF_NODE = new NodeLocal<>(UnreadableSessions::new);
+
     private static final Logger LOG = VertxAwareLoggerFactory.of(UnreadableSessions.class);
     static final String SESSION_CLASS = "io.vertx.ext.web.sstore.impl.SharedDataSessionImpl";
 
@@ -30,7 +33,7 @@ public final class UnreadableSessions {
 
     /** {@return the instance that all maps of a member share} */
     public static UnreadableSessions of(GossipNode node) {
-        return NodeInternals.of(node).attachIfAbsent(UnreadableSessions.class, UnreadableSessions::new);
+        return NodeInternals.of(node).local(OF_NODE);
     }
 
     /** {@return whether a well-formed value in the binary form is a web session} */

@@ -2,7 +2,6 @@
 package io.gossip.common.internal.status;
 
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.node.NodeInternals;
 
 /**
  * The state of the queues of the clustered event bus.
@@ -11,13 +10,10 @@ import io.gossip.transport.internal.node.NodeInternals;
  * @param rejectedMessages the number of messages that have failed at the limit, counted once for each recipient
  */
 public record BusUsage(long queuedBytes, long rejectedMessages) {
-    /** The extension that a cluster manager attaches to its node. Thread-safe. */
-    public interface Source {
-        BusUsage usage();
-    }
+    static final BusUsage NONE = new BusUsage(0, 0);
 
     /** {@return the current usage; zero without a cluster manager} */
     public static BusUsage of(GossipNode node) {
-        return NodeInternals.of(node).extension(Source.class).map(Source::usage).orElse(new BusUsage(0, 0));
+        return Ports.manager(node).map(ManagerPort::busUsage).orElse(NONE);
     }
 }

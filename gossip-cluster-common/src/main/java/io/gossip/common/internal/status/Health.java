@@ -30,7 +30,8 @@ public final class Health {
     /** {@return the current problems} */
     public static List<Problem> problems(GossipNode node) {
         List<Problem> problems = ofNode(node);
-        supplier(node).ifPresent(manager -> problems.addAll(manager.summary().problems()));
+        Ports.manager(node)
+                .ifPresent(manager -> problems.addAll(manager.summary().problems()));
         return List.copyOf(problems);
     }
 
@@ -46,17 +47,17 @@ public final class Health {
 
     /** {@return the status of the node's cluster manager, with all problems of the member; empty if it has none} */
     public static Optional<ClusterManagerStatus> managerStatus(GossipNode node) {
-        return managerStatus(node, ClusterManagerStatusSupplier::status);
+        return managerStatus(node, ManagerPort::status);
     }
 
     /** {@return the same as {@link #managerStatus(GossipNode)}, except that the list of maps may be empty} */
     public static Optional<ClusterManagerStatus> managerSummary(GossipNode node) {
-        return managerStatus(node, ClusterManagerStatusSupplier::summary);
+        return managerStatus(node, ManagerPort::summary);
     }
 
     private static Optional<ClusterManagerStatus> managerStatus(
-            GossipNode node, Function<ClusterManagerStatusSupplier, ClusterManagerStatus> read) {
-        return supplier(node).map(read).map(status -> {
+            GossipNode node, Function<ManagerPort, ClusterManagerStatus> read) {
+        return Ports.manager(node).map(read).map(status -> {
             List<Problem> problems = ofNode(node);
             problems.addAll(status.problems());
             return new ClusterManagerStatus(
@@ -89,10 +90,6 @@ public final class Health {
                 .collect(Collectors.joining("; "));
     }
 
-    private static Optional<ClusterManagerStatusSupplier> supplier(GossipNode node) {
-        return NodeInternals.of(node).extension(ClusterManagerStatusSupplier.class);
-    }
-
     private static List<Problem> ofNode(GossipNode node) {
         NodeHealth health = NodeInternals.of(node).health();
         health.address().refresh();
@@ -105,18 +102,8 @@ public final class Health {
                     "Another live member has the same node id and a greater generation."
                             + " Stop one of them, or give each its own node-id"));
         }
-        NodeInternals.of(node)
-                .extension(LockHealth.class)
-                .flatMap(LockHealth::problem)
-                .ifPresent(problems::add);
-        NodeInternals.of(node)
-                .extension(ReloadHealth.class)
-                .flatMap(ReloadHealth::problem)
-                .ifPresent(problems::add);
-        NodeInternals.of(node)
-                .extension(ConsistentCapacity.class)
-                .flatMap(ConsistentCapacity::problem)
-                .ifPresent(problems::add);
+        ReloadHealth.Sources.of(node).problem().ifPresent(problems::add);
+        Ports.group(node).ifPresent(group -> problems.addAll(group.problems()));
         StorageAdmin.of(node).ifPresent(storage -> problems.addAll(StorageProblems.of(storage.latest())));
         return problems;
     }

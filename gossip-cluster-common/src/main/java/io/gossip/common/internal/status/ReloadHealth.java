@@ -5,6 +5,7 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.NodeLocal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,14 +31,20 @@ public interface ReloadHealth {
     }
 
     static void attach(GossipNode node, ReloadHealth source) {
-        ((Sources) NodeInternals.of(node).attachIfAbsent(ReloadHealth.class, Sources::new)).all.add(source);
+        Sources.of(node).all.add(source);
     }
 
     /** The sources of one node, which can have several HTTP servers. */
     final class Sources implements ReloadHealth {
+        private static final NodeLocal<Sources> OF_NODE = new NodeLocal<>(Sources::new);
+
         private final Set<ReloadHealth> all = new CopyOnWriteArraySet<>();
 
         private Sources() {}
+
+        static Sources of(GossipNode node) {
+            return NodeInternals.of(node).local(OF_NODE);
+        }
 
         @Override
         public List<String> rejected() {

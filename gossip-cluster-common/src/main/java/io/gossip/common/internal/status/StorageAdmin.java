@@ -2,15 +2,14 @@
 package io.gossip.common.internal.status;
 
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The operator's access to the storage of consistent data. It is attached to a node that has joined the Raft group. Thread-safe. */
+/** The operator's access to the storage of consistent data. A node that has joined the Raft group has it. Thread-safe. */
 public interface StorageAdmin {
     static Optional<StorageAdmin> of(GossipNode node) {
-        return NodeInternals.of(node).extension(StorageAdmin.class);
+        return Ports.group(node).map(GroupPort::storage);
     }
 
     /** {@return the facts of at most two seconds ago} It does not involve the node's event loop. */

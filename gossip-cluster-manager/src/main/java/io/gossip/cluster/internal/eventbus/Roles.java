@@ -3,7 +3,7 @@ package io.gossip.cluster.internal.eventbus;
 
 import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.common.internal.status.VoterReadiness;
+import io.gossip.common.internal.status.ManagerPort;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.identity.NodeIdentity;
@@ -56,7 +56,7 @@ public final class Roles {
 
     /** {@return whether another data member is live and not held} A held one may be as isolated as this member. */
     public boolean hasReleasedDataPeer() {
-        return dataPeers().anyMatch(member -> member.isLive() && !member.announces(VoterReadiness.HELD_KEY));
+        return dataPeers().anyMatch(member -> member.isLive() && !member.announces(ManagerPort.HELD_KEY));
     }
 
     /** {@return whether no other data member is live, although one may be running} */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Applications take {@code nodeLeft} as final, and delete what the member owned. So a member that is merely <em>silent</em> stays
  * listed for {@code node-left-delay} after it was declared dead, and its return causes no event. The wait ends as soon as the member
- * table finds it {@linkplain Member#isProbablyGone pointless}. Keyed routing and barriers must not wait, and use {@link Reachable} instead.
+ * table finds it {@linkplain Member#isProbablyGone pointless}. Keyed routing and barriers must not wait, and use the reachable members instead.
  *
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #nodeIds} and {@link #listener}.
  */

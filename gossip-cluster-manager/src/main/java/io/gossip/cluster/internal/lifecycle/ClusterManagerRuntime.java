@@ -4,7 +4,6 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.eventbus.EventBusMemberAndConsumerRegistry;
 import io.gossip.cluster.internal.eventbus.EventBusReconnectTrigger;
 import io.gossip.cluster.internal.eventbus.LocalConsumerIdTable;
-import io.gossip.cluster.internal.eventbus.Reachable;
 import io.gossip.cluster.internal.maps.EventuallyConsistentMap;
 import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
 import io.gossip.cluster.internal.maps.MapByteBudgetCalculator;
@@ -22,10 +21,8 @@ import io.gossip.cluster.internal.vertx.BusHooks;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.keys.Setup;
-import io.gossip.common.internal.lifecycle.AfterVote;
 import io.gossip.common.internal.serialization.UnreadableSessions;
-import io.gossip.common.internal.status.BusUsage;
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.ReservedKeys;
@@ -208,9 +205,7 @@ public final class ClusterManagerRuntime {
             members.keepMessages(node.options().isKeepMessages());
         }
         ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
-        NodeInternals.of(node).attach(ClusterManagerStatusSupplier.class, statusRecorder);
-        NodeInternals.of(node).attach(BusUsage.Source.class, busBacklog);
-        NodeInternals.of(node).attach(Reachable.class, members::reachable);
+        Ports.setManager(node, new RuntimePort(statusRecorder, busBacklog, members, this::afterVote));
         NodeInternals.of(node)
                 .beforeClose(
                         isClose -> node.withState(access -> {
@@ -218,7 +213,6 @@ public final class ClusterManagerRuntime {
                             return null;
                         }),
                         this::handOver);
-        NodeInternals.of(node).attach(AfterVote.class, this::afterVote);
         node.termination().onComplete(ended -> maps.close());
         if (node.options().isExitHandover() && maps.hasReplica()) {
             new ExitHandover(context, node, maps, controlKeys, statusRecorder).install();

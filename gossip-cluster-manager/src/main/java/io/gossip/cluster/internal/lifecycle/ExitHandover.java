@@ -5,13 +5,15 @@ import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
-import io.gossip.common.internal.lifecycle.Draining;
 import io.gossip.common.internal.lifecycle.Patience;
+import io.gossip.common.internal.status.GroupPort;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.NodeLocal;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -19,7 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hands over the Raft vote and the map entries when the process exits. Shutdown hooks run concurrently, and those of the application
@@ -32,6 +36,9 @@ import java.util.stream.Collectors;
  * <p><b>Threads:</b> every step runs on the node's event loop, because {@code System.exit} may block any of the application's.
  */
 public final class ExitHandover {
+    private static final NodeLocal<AtomicReference<@Nullable ExitHandover>> INSTALLED =
+            new NodeLocal<>(AtomicReference::new);
+
     /** In real time. It matters only if the node's event loop hangs. */
     private static final Duration LIMIT =
             Duration.ofMillis(Patience.TIMEOUT_MILLIS).plusSeconds(5);
@@ -60,9 +67,14 @@ public final class ExitHandover {
         this.statusRecorder = statusRecorder;
     }
 
-    /** Installs the hook until the node ends, and attaches this object to the node. */
+    /** {@return the installed hook of a node} A simulated process has no shutdown hooks, and runs it by itself. */
+    public static Optional<ExitHandover> of(GossipNode node) {
+        return Optional.ofNullable(NodeInternals.of(node).local(INSTALLED).get());
+    }
+
+    /** Installs the hook until the node ends. */
     void install() {
-        NodeInternals.of(node).attach(ExitHandover.class, this);
+        NodeInternals.of(node).local(INSTALLED).set(this);
         Runnable remove = Environment.of(context.owner())
                 .onExit(
                         () -> nodeThread.equals(Thread.currentThread())
@@ -93,7 +105,7 @@ public final class ExitHandover {
                 .filter(GossipedReplicationPeerInfo::isPresent)
                 .map(GossipedReplicationPeerInfo::identity)
                 .collect(Collectors.toSet());
-        long version = keys.set(access, Draining.KEY, Optional.of(""));
+        long version = keys.set(access, Patience.DRAINING_KEY, Optional.of(""));
         // An empty set would stand for all live members.
         return peers.isEmpty()
                 ? Future.succeededFuture(peers)
@@ -102,10 +114,7 @@ public final class ExitHandover {
 
     private Future<Void> handOver() {
         return Future.join(
-                        NodeInternals.of(node)
-                                .extension(Draining.class)
-                                .map(Draining::handOverVote)
-                                .orElseGet(Future::succeededFuture),
+                        Ports.group(node).map(GroupPort::drain).orElseGet(Future::succeededFuture),
                         LeaveMapHandoverBarrier.await(
                                 context,
                                 node,

@@ -8,7 +8,8 @@ import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.lifecycle.Answer;
-import io.gossip.common.internal.status.VoterReadiness;
+import io.gossip.common.internal.status.ManagerPort;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
@@ -75,7 +76,7 @@ final class HoldBarrier {
     /** Must precede the join, so that two new members do not take each other for the cluster. */
     void begin(ClusterAccess access) {
         if (level != StartHold.OFF) {
-            keys.set(access, VoterReadiness.HELD_KEY, Optional.of(""));
+            keys.set(access, ManagerPort.HELD_KEY, Optional.of(""));
         }
         node.termination().onComplete(ended -> fail("it was closed"));
         TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
@@ -154,7 +155,7 @@ final class HoldBarrier {
     }
 
     private void release(ClusterAccess access, Hold.Facts facts) {
-        keys.set(access, VoterReadiness.HELD_KEY, Optional.empty());
+        keys.set(access, ManagerPort.HELD_KEY, Optional.empty());
         if (!facts.hasEntries()) {
             statusRecorder.timedOut(
                     Operation.JOIN,
@@ -170,7 +171,7 @@ final class HoldBarrier {
 
     private void callRoll(Hold.Others others) {
         boolean mayHold = level == StartHold.STRICT || (level != StartHold.OFF && others == Hold.Others.SERVING);
-        NodeInternals.of(node).extension(VoterReadiness.class).ifPresent(group -> {
+        Ports.group(node).ifPresent(group -> {
             rollCall = group.awaitVoters(mayHold);
             // The roll call can end within a step of the node.
             rollCall.onSuccess(over -> context.runOnContext(later -> node.withState(this::step)))

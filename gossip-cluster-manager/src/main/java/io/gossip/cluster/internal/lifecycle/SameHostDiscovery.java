@@ -8,7 +8,6 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -44,7 +43,7 @@ final class SameHostDiscovery {
         this.context = context;
         this.environment = Environment.of(context.owner());
         this.node = node;
-        silent = NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow().localRange().stream()
+        silent = NodeInternals.of(node).startup().localRange().stream()
                 .filter(address -> !address.equals(node.listenAddress()))
                 .toList();
     }

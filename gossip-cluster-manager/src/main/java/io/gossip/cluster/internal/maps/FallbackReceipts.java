@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.common.internal.lifecycle.Draining;
+import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.MemberVitals;
 import io.gossip.core.identity.NodeIdentity;
@@ -62,7 +62,7 @@ final class FallbackReceipts {
     /** Asks the members that have not been asked, or did not respond in time, to acknowledge the entries up to a version. */
     void request(ClusterAccess access, List<NodeIdentity> members, long entriesVersion) {
         long closingVersion = access.getVersioned(node.self(), EventBusReservedKeys.CLOSING)
-                .or(() -> access.getVersioned(node.self(), Draining.KEY))
+                .or(() -> access.getVersioned(node.self(), Patience.DRAINING_KEY))
                 .map(VersionedValue::version)
                 .orElse(0L); // a full gossip state has rejected it
         long version = Math.max(entriesVersion, closingVersion);

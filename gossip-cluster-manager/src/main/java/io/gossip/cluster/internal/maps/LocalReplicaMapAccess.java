@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
+import io.gossip.common.internal.status.GroupPort;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.cluster.MapFullException;
 import io.gossip.cluster.internal.maps.fallback.FallbackBudgetExceededException;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
@@ -11,7 +13,6 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.StateVersionAckTracker;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
-import io.gossip.common.internal.lifecycle.LockUse;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
@@ -334,9 +335,8 @@ public final class LocalReplicaMapAccess {
     }
 
     private boolean mayBeHolder() {
-        return NodeInternals.of(node)
-                .extension(LockUse.class)
-                .filter(LockUse::mayBeHolder)
+        return Ports.group(node)
+                .filter(GroupPort::mayBeHolder)
                 .isPresent();
     }
 

@@ -9,6 +9,7 @@ import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.NodeLocal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class Sessions {
+    private static final NodeLocal<OldIds> OLD_IDS = new NodeLocal<>(OldIds::new);
+
     private final String name;
     private final AsyncMap<?, ?> map;
     private final Environment environment;
@@ -38,7 +41,7 @@ public final class Sessions {
         this.environment = Environment.of(vertx);
         this.table = SessionTable.of(map, environment::currentTimeMillis);
         this.serialization = new SessionSerialization(name, UnreadableSessions.of(node));
-        this.oldIds = NodeInternals.of(node).attachIfAbsent(OldIds.class, OldIds::new);
+        this.oldIds = NodeInternals.of(node).local(OLD_IDS);
         this.isLenient = node.options().isLenientSessions();
     }
 

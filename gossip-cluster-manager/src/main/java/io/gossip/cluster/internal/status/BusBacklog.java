@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> thread-safe.
  */
-public final class BusBacklog implements BusUsage.Source {
+public final class BusBacklog {
     /** The promises and queue entries of one message. */
     static final int OVERHEAD_BYTES = 400;
 
@@ -132,7 +132,6 @@ public final class BusBacklog implements BusUsage.Source {
         return at != null && nanoClock.getAsLong() - at < REPORT_NANOS;
     }
 
-    @Override
     public BusUsage usage() {
         return new BusUsage(totalBytes.get(), rejectedMessages.get());
     }

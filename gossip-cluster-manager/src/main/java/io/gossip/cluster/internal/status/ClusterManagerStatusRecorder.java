@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.status;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> confined to the context of the node, except for {@link #status} and {@link #summary}.
  */
-public final class ClusterManagerStatusRecorder implements ClusterManagerStatusSupplier {
+public final class ClusterManagerStatusRecorder {
     /** The logger that the parts of the cluster manager share. It has the name of the public class, which users configure. */
     public static final Logger LOG = VertxAwareLoggerFactory.named("io.gossip.cluster.GossipClusterManager");
 
@@ -87,7 +86,6 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
         this.log = new RateLimitedLog(LOG, nanoClock, LOG_PERIOD_NANOS);
     }
 
-    @Override
     public ClusterManagerStatus status() {
         Snapshot current = snapshot;
         Listing listed = listing;
@@ -109,7 +107,6 @@ public final class ClusterManagerStatusRecorder implements ClusterManagerStatusS
                 summary.timeouts());
     }
 
-    @Override
     public ClusterManagerStatus summary() {
         return snapshot.summary();
     }

@@ -13,7 +13,6 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -59,7 +58,7 @@ final class SeedCheck {
         this.environment = Environment.of(context.owner());
         this.presence = Presence.of(node);
         this.probe = new SeedProbe(node);
-        this.lowerPorts = NodeInternals.of(node).extension(NodeStartupInfo.class).orElseThrow().localRange().stream()
+        this.lowerPorts = NodeInternals.of(node).startup().localRange().stream()
                 .filter(address -> address.port() < node.listenAddress().port())
                 .toList();
         this.isDeclared = node.options().isExistingGroup();

@@ -4,9 +4,9 @@ package io.gossip.eventbus.internal.metrics;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerMeters;
-import io.gossip.common.internal.status.ConsistentBytes;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.Health;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineCounter;
@@ -20,7 +20,6 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
@@ -150,9 +149,7 @@ public final class NodeMeters {
                 meters.sampleManager(); // first, because the other calls may throw if the node's loop has ended
                 node.withState(sampler).onSuccess(latest -> meters.sample = latest);
                 node.group().ifPresent(part -> part.status().onSuccess(meters::updateGroupStatus));
-                NodeInternals.of(node)
-                        .extension(ConsistentBytes.class)
-                        .ifPresent(size -> size.read().onSuccess(bytes -> meters.consistentBytes = bytes));
+                Ports.group(node).ifPresent(group -> group.bytes().onSuccess(bytes -> meters.consistentBytes = bytes));
                 node.withState(SingletonCandidateAnnouncement::readAll).onSuccess(meters.singletonMeters::update);
             });
             return () -> {

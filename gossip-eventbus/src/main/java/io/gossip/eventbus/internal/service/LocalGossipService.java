@@ -5,7 +5,9 @@ import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.requireK
 import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.target;
 import static io.gossip.eventbus.internal.service.ServiceArgumentChecks.text;
 
+import io.gossip.common.internal.status.GroupPort;
 import io.gossip.common.internal.status.Health;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.core.engine.ClusterAccess;
@@ -157,7 +159,7 @@ public final class LocalGossipService implements GossipService {
 
     @Override
     public Future<Optional<ConsistentDirectory>> consistentDirectory() {
-        return call(access -> NodeInternals.of(node).extension(ConsistentDirectory.class));
+        return call(access -> Ports.group(node).map(GroupPort::directory));
     }
 
     @Override

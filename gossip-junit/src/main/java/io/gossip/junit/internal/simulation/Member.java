@@ -2,13 +2,13 @@
 package io.gossip.junit.internal.simulation;
 
 import io.gossip.cluster.GossipClusterManager;
-import io.gossip.cluster.internal.eventbus.Reachable;
+import io.gossip.common.internal.status.ManagerPort;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.vertx.VertxLauncher;
 import io.gossip.junit.internal.vertx.VirtualProcess;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -152,8 +152,8 @@ public final class Member {
     /** {@return the Vert.x node ids of the members that the cluster manager reaches} {@code getNodes()} may also list silent ones. */
     public List<String> reachable() {
         return Optional.ofNullable(node())
-                .flatMap(node -> NodeInternals.of(node).extension(Reachable.class))
-                .map(Reachable::nodeIds)
+                .flatMap(Ports::manager)
+                .map(ManagerPort::reachable)
                 .orElse(List.of());
     }
 

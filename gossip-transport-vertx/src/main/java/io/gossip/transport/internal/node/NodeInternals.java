@@ -11,7 +11,9 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerStreamEndpoint;
+import io.gossip.transport.internal.persistence.DirectoryStore;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
+import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -55,7 +57,7 @@ public abstract class NodeInternals {
 
     private static volatile @Nullable Provider provider;
 
-    private final Map<Class<?>, Object> extensions = new ConcurrentHashMap<>();
+    private final Map<NodeLocal<?>, Object> locals = new ConcurrentHashMap<>();
 
     protected NodeInternals() {}
 
@@ -98,6 +100,12 @@ public abstract class NodeInternals {
         }
         return Objects.requireNonNull(provider);
     }
+
+    /** Returns the facts with which the node started. */
+    public abstract NodeStartupInfo startup();
+
+    /** Returns the store of the node's data directory, if it has one. */
+    public abstract Optional<DirectoryStore> directory();
 
     /** Returns the faults that the node observes in itself. */
     public abstract NodeHealth health();
@@ -203,21 +211,10 @@ public abstract class NodeInternals {
      */
     public abstract void beforeClose(Consumer<Boolean> onBegin, Supplier<Future<Void>> step);
 
-    /**
-     * Attaches an extension to the node, replacing any earlier one of the same type. This lets one module offer an
-     * object to another without either depending on the other. The extension must be thread-safe.
-     */
-    public final <T> void attach(Class<T> type, T extension) {
-        extensions.put(type, type.cast(extension));
-    }
-
-    /** Returns the extension of exactly this type, after attaching a new one if there is none. */
-    public final <T> T attachIfAbsent(Class<T> type, Supplier<T> factory) {
-        return type.cast(extensions.computeIfAbsent(type, absent -> factory.get()));
-    }
-
-    /** Returns the extension that was {@linkplain #attach attached} under exactly this type, if any. */
-    public final <T> Optional<T> extension(Class<T> type) {
-        return Optional.ofNullable(type.cast(extensions.get(type)));
+    /** Returns this node's object for a key, and creates it at the first call. */
+    @SuppressWarnings("unchecked") // the key has created the value
+    public final <T> T local(NodeLocal<T> key) {
+        Object value = locals.get(key); // unlike computeIfAbsent, it never locks
+        return (T) (value != null ? value : locals.computeIfAbsent(key, absent -> key.initial.get()));
     }
 }

@@ -9,8 +9,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identity, addresses, seeds and encryption state with which a node started, as its startup log line shows them. Every
- * node has one as an extension.
+ * The identity, addresses, seeds and encryption state with which a node started, as its startup log line shows them.
  *
  * @param self the node, with its advertised address
  * @param clusterId its cluster

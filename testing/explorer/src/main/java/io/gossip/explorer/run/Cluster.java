@@ -18,7 +18,6 @@ import io.gossip.junit.internal.simulation.HostDisk;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.node.NodeInternals;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -310,7 +309,7 @@ final class Cluster {
     private @Nullable CompletableFuture<Void> runExitHook(Application application) {
         Optional<ExitHandover> hook = Optional.ofNullable(application.member().node())
                 .filter(node -> application.isServing())
-                .flatMap(node -> NodeInternals.of(node).extension(ExitHandover.class));
+                .flatMap(ExitHandover::of);
         if (hook.isEmpty()) {
             stop(application);
             return null;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
+import io.gossip.common.internal.status.ManagerPort;
 import io.gossip.cluster.internal.status.ServingMembers;
-import io.gossip.common.internal.status.VoterReadiness;
 import io.gossip.core.internal.table.Member;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
@@ -44,7 +44,7 @@ final class HoldWatch {
             if (other.life().leaving == History.NEVER
                     && listed.isLive()
                     && ServingMembers.isReady(listed)
-                    && !listed.announces(VoterReadiness.HELD_KEY)) {
+                    && !listed.announces(ManagerPort.HELD_KEY)) {
                 serving.add(other.life());
             }
         }

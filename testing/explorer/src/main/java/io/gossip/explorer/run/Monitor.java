@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
-import io.gossip.common.internal.lifecycle.Draining;
-import io.gossip.common.internal.status.VoterReadiness;
+import io.gossip.common.internal.lifecycle.Patience;
+import io.gossip.common.internal.status.ManagerPort;
 import io.gossip.consistent.internal.member.RaftGroupMember;
 import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftLogRequest;
@@ -92,7 +92,7 @@ final class Monitor {
             long generation = self.identity().generation();
             application.life().hasLowerGeneration =
                     generation < highestGenerations.merge(application.life().address, generation, Math::max);
-            holds.sample(application, self.announces(VoterReadiness.HELD_KEY), running);
+            holds.sample(application, self.announces(ManagerPort.HELD_KEY), running);
             LifeCycleInvariants lifeCycle = lifeCycle(application);
             if (application.life().ready != History.NEVER) {
                 lifeCycle.announces(stage(self));
@@ -119,10 +119,10 @@ final class Monitor {
         if (self.announces(ReservedKeys.STATE)) {
             return Stage.LEFT;
         }
-        if (self.announces(Draining.KEY)) {
+        if (self.announces(Patience.DRAINING_KEY)) {
             return Stage.DRAINING;
         }
-        return self.announces(VoterReadiness.HELD_KEY) ? Stage.HELD : Stage.SERVING;
+        return self.announces(ManagerPort.HELD_KEY) ? Stage.HELD : Stage.SERVING;
     }
 
     private LifeCycleInvariants lifeCycle(Application application) {

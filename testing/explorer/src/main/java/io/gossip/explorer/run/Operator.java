@@ -5,14 +5,13 @@ import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.group.GroupStatus;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,9 +118,8 @@ final class Operator {
             if (known != members.size()) {
                 return application.life() + " knows " + known + " of " + members.size() + " members";
             }
-            ClusterManagerStatus status = NodeInternals.of(
+            ClusterManagerStatus status = Ports.manager(
                             Objects.requireNonNull(application.member().node()))
-                    .extension(ClusterManagerStatusSupplier.class)
                     .orElseThrow()
                     .status();
             if (!status.isUp()) {

@@ -10,7 +10,7 @@ import io.gossip.cluster.internal.maps.store.VersionVector;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
-import io.gossip.common.internal.status.ClusterManagerStatusSupplier;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
@@ -78,9 +78,8 @@ final class Replica {
 
     /** {@return the node ids that this member's status lists as lagging} The published status follows within a tick. */
     List<String> lagging() {
-        Object recorder = NodeInternals.of(Objects.requireNonNull(node()))
-                .extension(ClusterManagerStatusSupplier.class)
-                .orElseThrow();
+        Object recorder =
+                Fields.get(Ports.manager(Objects.requireNonNull(node())).orElseThrow(), "recorder");
         return read(ClusterManagerStatusRecorder.class, "source", recorder)
                         instanceof ClusterManagerStatusRecorder.Source source
                 ? source.summary().laggingMembers()

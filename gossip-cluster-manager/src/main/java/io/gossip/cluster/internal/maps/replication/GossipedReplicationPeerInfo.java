@@ -7,7 +7,7 @@ import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys.Unreach
 import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.lifecycle.Patience;
-import io.gossip.common.internal.status.VoterReadiness;
+import io.gossip.common.internal.status.ManagerPort;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.Member;
@@ -79,7 +79,7 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
 
     /** {@return whether the member has not passed its readiness check yet} Releases up to 0.4.0 never announce that. */
     public boolean isHeld() {
-        return member.announces(VoterReadiness.HELD_KEY);
+        return member.announces(ManagerPort.HELD_KEY);
     }
 
     /** {@return whether the member is live, has started, and is neither held nor closing} */

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.common.internal.status;
+
+import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.common.status.ConsistentDirectory;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** What a node's part in the Raft group offers to the other modules. {@link Ports} has it. Thread-safe, except where stated. */
+public interface GroupPort {
+    /** {@return the problems of orphaned locks and of a full state} It does not involve the node's event loop. */
+    List<Problem> problems();
+
+    /** {@return the size of the maps and counters in this member's own copy of the state, or 0 if it has none} */
+    Future<Long> bytes();
+
+    ConsistentDirectory directory();
+
+    StorageAdmin storage();
+
+    /** {@return whether an operation that begins now may be the work of a present or former holder of a lock} Call it on the node's context. */
+    boolean mayBeHolder();
+
+    /**
+     * Returns a future that completes when this member has replaced a missing voter, or when the group lacks none, has no
+     * quorum or does not exist. It has no time limit, and is complete at once on a member whose stored group has neither a leader nor an election.
+     *
+     * @param isPatient whether to wait also for a quorum that silent voters can restore, and for voters that are leaving
+     */
+    Future<Void> awaitVoters(boolean isPatient);
+
+    /**
+     * Hands over the vote of a member whose process exits, while it stays a client. Call it on the node's context.
+     *
+     * @return completes when the vote has moved, or waiting has become pointless
+     */
+    Future<Void> drain();
+}
