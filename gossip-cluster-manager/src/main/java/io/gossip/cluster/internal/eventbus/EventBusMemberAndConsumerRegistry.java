@@ -110,7 +110,10 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     private final Set<String> delayed = new LinkedHashSet<>();
 
     private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
-    private final Map<String, Member> silent = new ConcurrentHashMap<>();
+    
+/** The node ids of the {@linkplain #isKept kept} members, for other threads. Nothing here is decided by it. */
+private final Set<String> silent = ConcurrentHashMap.newKeySet();
+
     private volatile boolean keepsMessages;
     private volatile boolean keepsPausedConsumers;
     private boolean isAcknowledgementDue;
@@ -128,7 +131,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
         this.members = members;
         this.keysByPrefix = keysByPrefix;
         this.roles = new Roles(members);
-        this.roster = new Roster(members.self(), nodeLeftDelay, timers, this::notifyListeners);
+        this.roster = new Roster(members.self(), nodeLeftDelay, timers, this::rosterChanged);
         this.nanoClock = nanoClock;
         this.timers = timers;
         this.ownNodeId = nodeId(members.self());
@@ -189,7 +192,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     /** Sets whether silent members keep their consumers. */
     public void keepMessages(boolean keeps) {
         keepsMessages = keeps;
-        notifyListeners();
+rosterChanged(keeps ? List.of() : roster.awaited());
     }
 
     @Override
@@ -204,7 +207,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
 
     @Override
     public Set<String> silent() {
-        return Collections.unmodifiableSet(silent.keySet());
+        return Collections.unmodifiableSet(silent);
     }
 
     @Override
@@ -358,8 +361,11 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     }
 
     private boolean isIndexed(Member member) {
-        return notified.containsKey(member.identity()) || silent.containsValue(member);
-    }
+        return notified.containsKey(member.identity()) || isKept(member);
+}
+
+/** {@return whether a member is silent, and keeps its consumers} */
+private boolean isKept(Member member) { return keepsMessages && roster.awaits(member); }
 
     private void forgetConsumers(Member member) {
         List.copyOf(consumersOf(member).keySet()).forEach(address -> setConsumers(member, address, null));
@@ -419,38 +425,30 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
         }
         notified.compute(member.identity(), (same, former) -> isPresent ? nodeId : null);
         roster.presenceChanged(member, isPresent);
+        allAddressesChanged(member);
         if (isPresent) {
-            if (silent.remove(nodeId) != null) {
-                allAddressesChanged(member);
-            }
             keysByPrefix
                     .apply(member.identity(), EventBusReservedKeys.CONSUMERS)
                     .forEach(entry -> keyChanged(member, entry.key(), entry.value()));
-        } else if (keepsMessages && roster.awaits(member)) {
-            silent.put(nodeId, member);
-            allAddressesChanged(member);
-        } else {
-            allAddressesChanged(member);
+        } else if (!isKept(member)) {
             forgetConsumers(member);
         }
         return true;
     }
 
-    /** {@return the silent members that are no longer awaited} Requests must avoid them until the bus has the update. */
-    private List<String> forgetGoneMembers() {
-        List<String> gone = new ArrayList<>();
-        silent.forEach((nodeId, member) -> {
-            if (!keepsMessages || !roster.awaits(member)) {
-                forgetConsumers(member);
-                gone.add(nodeId);
-            }
-        });
-        return gone;
-    }
+/** Requests must avoid a silent member from before the bus gets its consumers until after it has lost them. */
+private void rosterChanged(List<Member> dropped) {
+for (Member member : dropped) {
+if (!isIndexed(member)) { allAddressesChanged(member); forgetConsumers(member); }
+}
+List<String> kept = roster.awaited().stream().filter(this::isKept).map(EventBusMemberAndConsumerRegistry::nodeId).toList();
+silent.addAll(kept);
+notifyListeners();
+silent.retainAll(kept);
+}
 
     // Runs once per step. An update has all consumers of an address, because the bus replaces its list with it.
     private void notifyListeners() {
-        List<String> gone = forgetGoneMembers();
         Map<String, Change> due = changes;
         changes = new LinkedHashMap<>();
         due.keySet().forEach(address -> update(keyedRoutes, address));
@@ -461,7 +459,6 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
                 updateBus(address);
             }
         });
-        gone.forEach(silent::remove);
     }
 
     private void updateBusLater(String address) {
@@ -508,7 +505,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
             if (nodeId != null && (keepsPaused || member.pause() != Pause.LONG)) {
                 boolean isClosing = member.announces(EventBusReservedKeys.CLOSING) && isOther(member);
                 addConsumers(member, nodeId, address, isClosing ? closing : staying);
-            } else if (keepsPaused && silent.containsValue(member) && !member.announces(EventBusReservedKeys.CLOSING)) {
+            } else if (keepsPaused && isKept(member) && !member.announces(EventBusReservedKeys.CLOSING)) {
                 addConsumers(member, nodeId(member), address, waiting);
             }
         }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,15 +34,15 @@ public final class Roster {
     private final Member self;
     private final long delayMillis;
     private final TimerScheduler timers;
-    private final Runnable updateRoutes;
+    private final Consumer<List<Member>> updateRoutes;
     private final Map<NodeIdentity, String> listed = new TreeMap<>();
     private final Map<Member, TimerHandle> silent = new LinkedHashMap<>();
     private final List<Change> changes = new ArrayList<>();
     private volatile List<String> nodeIds = List.of();
     private volatile @Nullable NodeListener listener;
 
-    /** {@code updateRoutes} runs in each step when the list is up to date, and before the listener is notified. */
-    Roster(Member self, Duration delay, TimerScheduler timers, Runnable updateRoutes) {
+    /** {@code updateRoutes} runs in each step when the list is up to date, and before the listener is notified. It gets the unlisted members. */
+    Roster(Member self, Duration delay, TimerScheduler timers, Consumer<List<Member>> updateRoutes) {
         this.self = self;
         this.delayMillis = delay.toMillis();
         this.timers = timers;
@@ -68,6 +69,11 @@ public final class Roster {
     /** {@return whether a member is listed although it was declared dead} */
     boolean awaits(Member member) {
         return silent.containsKey(member);
+    }
+
+    /** {@return the members that it {@link #awaits}} */
+    List<Member> awaited() {
+        return List.copyOf(silent.keySet());
     }
 
     /** Records that a member has begun or ceased to be present. */
@@ -97,7 +103,10 @@ public final class Roster {
         if (!due.isEmpty()) {
             nodeIds = List.copyOf(listed.values());
         }
-        updateRoutes.run();
+        updateRoutes.accept(due.stream()
+                .filter(change -> !change.isPresent())
+                .map(Change::member)
+                .toList());
         due.forEach(this::report);
     }
 
