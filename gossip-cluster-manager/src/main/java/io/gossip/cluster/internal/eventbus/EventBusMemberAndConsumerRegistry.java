@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
@@ -110,10 +111,11 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     private final Set<String> delayed = new LinkedHashSet<>();
 
     private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
-    
-/** The node ids of the {@linkplain #isKept kept} members, for other threads. Nothing here is decided by it. */
-private final Set<String> silent = ConcurrentHashMap.newKeySet();
 
+    /** The node ids of the {@linkplain #isKept kept} members, for other threads. Nothing here is decided by it. */
+    private final Set<String> silent = ConcurrentHashMap.newKeySet();
+
+    private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private volatile boolean keepsMessages;
     private volatile boolean keepsPausedConsumers;
     private boolean isAcknowledgementDue;
@@ -192,7 +194,14 @@ private final Set<String> silent = ConcurrentHashMap.newKeySet();
     /** Sets whether silent members keep their consumers. */
     public void keepMessages(boolean keeps) {
         keepsMessages = keeps;
-rosterChanged(keeps ? List.of() : roster.awaited());
+        rosterChanged(keeps ? List.of() : roster.awaited());
+        observers.forEach(Runnable::run);
+    }
+
+    @Override
+    public Runnable observe(Runnable observer) {
+        observers.add(observer);
+        return () -> observers.remove(observer);
     }
 
     @Override
@@ -362,10 +371,12 @@ rosterChanged(keeps ? List.of() : roster.awaited());
 
     private boolean isIndexed(Member member) {
         return notified.containsKey(member.identity()) || isKept(member);
-}
+    }
 
-/** {@return whether a member is silent, and keeps its consumers} */
-private boolean isKept(Member member) { return keepsMessages && roster.awaits(member); }
+    /** {@return whether a member is silent, and keeps its consumers} */
+    private boolean isKept(Member member) {
+        return keepsMessages && roster.awaits(member);
+    }
 
     private void forgetConsumers(Member member) {
         List.copyOf(consumersOf(member).keySet()).forEach(address -> setConsumers(member, address, null));
@@ -436,16 +447,25 @@ private boolean isKept(Member member) { return keepsMessages && roster.awaits(me
         return true;
     }
 
-/** Requests must avoid a silent member from before the bus gets its consumers until after it has lost them. */
-private void rosterChanged(List<Member> dropped) {
-for (Member member : dropped) {
-if (!isIndexed(member)) { allAddressesChanged(member); forgetConsumers(member); }
-}
-List<String> kept = roster.awaited().stream().filter(this::isKept).map(EventBusMemberAndConsumerRegistry::nodeId).toList();
-silent.addAll(kept);
-notifyListeners();
-silent.retainAll(kept);
-}
+    /** Requests must avoid a silent member from before the bus gets its consumers until after it has lost them. */
+    private void rosterChanged(List<Member> dropped) {
+        for (Member member : dropped) {
+            if (!isIndexed(member)) {
+                allAddressesChanged(member);
+                forgetConsumers(member);
+            }
+        }
+        List<String> kept = roster.awaited().stream()
+                .filter(this::isKept)
+                .map(EventBusMemberAndConsumerRegistry::nodeId)
+                .toList();
+        boolean hasChanged = silent.addAll(kept);
+        notifyListeners();
+        hasChanged |= silent.retainAll(kept);
+        if (hasChanged || !dropped.isEmpty()) {
+            observers.forEach(Runnable::run);
+        }
+    }
 
     // Runs once per step. An update has all consumers of an address, because the bus replaces its list with it.
     private void notifyListeners() {

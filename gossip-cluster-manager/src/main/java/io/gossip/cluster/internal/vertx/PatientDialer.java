@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.vertx;
 
+import io.gossip.transport.internal.timer.ExponentialBackoff;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -26,11 +27,17 @@ import java.util.function.Supplier;
  * <p><b>Threads:</b> confined to the context.
  */
 final class PatientDialer {
-    private static final long POLL_MILLIS = 100;
+    private static final long FIRST_RETRY_MILLIS = 100;
     private static final long MAX_RETRY_MILLIS = 2_000;
 
     /** A later failure may be the peer's timeout for the TLS handshake, which looks like a refusal. */
     private static final long PROMPT_MILLIS = 5_000;
+
+    private enum State {
+        DUE,
+        DIALING,
+        BACKING_OFF
+    }
 
     private final ContextInternal context;
     private final LongSupplier monotonicMillis;
@@ -39,13 +46,12 @@ final class PatientDialer {
     private final Supplier<Future<NetSocket>> dialer;
     private final Consumer<Throwable> onRetry;
     private final Promise<NetSocket> result = Promise.promise();
+    private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
 
     /** The number of the only attempt whose outcome counts. */
     private long attempt;
 
-    private boolean isDialing;
-    private long retryMillis = POLL_MILLIS;
-    private long dueMillis = Long.MIN_VALUE;
+    private State state = State.DUE;
 
     PatientDialer(
             ContextInternal context,
@@ -64,44 +70,45 @@ final class PatientDialer {
 
     /** {@return the socket; fails with a {@link ReplyException} if the wait was given up} Only that type fails a request early. */
     Future<NetSocket> start() {
-        poll();
+        Runnable unobserve = recipients.observe(() -> context.runOnContext(now -> step()));
+        result.future().onComplete(ended -> unobserve.run());
+        step();
         return result.future();
     }
 
     /** Abandons the current attempt, and makes the next one due. */
     void restart() {
+        abandon();
+        step();
+    }
+
+    private void abandon() {
         attempt++;
-        isDialing = false;
-        dueMillis = Long.MIN_VALUE;
+        state = State.DUE;
     }
 
     void cancel() {
         result.tryFail(new ClosedChannelException());
     }
 
-    private void poll() {
-        if (result.future().isComplete()) {
-            return;
-        }
-        review();
-        if (!isDialing && !result.future().isComplete() && monotonicMillis.getAsLong() >= dueMillis && !isSilent()) {
+    private void step() {
+        if (review() && state == State.DUE) {
             dial();
         }
-        context.setTimer(POLL_MILLIS, timer -> poll());
     }
 
-    private boolean isSilent() {
-        return recipients.silent().contains(member);
-    }
-
-    private void review() {
-        if (isSilent()) {
-            restart();
-        } else if (!recipients.isListed(member)) {
+    /** {@return whether a socket is wanted now} */
+    private boolean review() {
+        if (recipients.silent().contains(member)) {
+            abandon();
+            return false;
+        }
+        if (!recipients.isListed(member)) {
             giveUp("it has left the cluster");
-        } else if (!isDialing && !recipients.keepsMessages()) {
+        } else if (state != State.DIALING && !recipients.keepsMessages()) {
             giveUp("this member is closing");
         }
+        return !result.future().isComplete();
     }
 
     private void giveUp(String reason) {
@@ -113,19 +120,22 @@ final class PatientDialer {
     private void dial() {
         long own = ++attempt;
         long startMillis = monotonicMillis.getAsLong();
-        isDialing = true;
+        state = State.DIALING;
         dialer.get().onComplete((socket, failure) -> {
-            review();
-            if (own != attempt || result.future().isComplete()) {
+            if (!review() || own != attempt) {
                 if (failure == null) {
                     socket.close();
                 }
             } else if (failure != null
                     && (isUnreachable(failure) || monotonicMillis.getAsLong() - startMillis > PROMPT_MILLIS)) {
-                isDialing = false;
-                dueMillis = monotonicMillis.getAsLong() + retryMillis;
-                retryMillis = Math.min(MAX_RETRY_MILLIS, 2 * retryMillis);
+                state = State.BACKING_OFF;
+                context.setTimer(backoff.nextMillis(), timer -> {
+                    if (own == attempt) {
+                        restart();
+                    }
+                });
                 onRetry.accept(failure);
+                step();
             } else {
                 result.complete(socket, failure);
             }

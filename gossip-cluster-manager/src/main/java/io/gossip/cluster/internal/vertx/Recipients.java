@@ -16,4 +16,7 @@ public interface Recipients {
 
     /** {@return a view of the paused members} */
     Set<String> paused();
+
+    /** Calls an observer on any thread after a member was unlisted, or {@link #silent} or {@link #keepsMessages} has changed. Returns the action that removes it. */
+    Runnable observe(Runnable observer);
 }

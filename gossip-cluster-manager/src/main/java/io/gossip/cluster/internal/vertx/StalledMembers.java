@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.vertx;
 
+import io.gossip.transport.internal.timer.ExponentialBackoff;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
@@ -48,7 +49,7 @@ final class StalledMembers {
     void add(String member, ContextInternal context, Supplier<Future<NetSocket>> dialer, @Nullable Buffer ping) {
         Probe probe = new Probe(member, context, dialer, ping);
         if (probes.putIfAbsent(member, probe) == null) {
-            probe.run(FIRST_RETRY_MILLIS);
+            probe.run();
         }
     }
 
@@ -66,6 +67,7 @@ final class StalledMembers {
         private final ContextInternal context;
         private final Supplier<Future<NetSocket>> dialer;
         private final @Nullable Buffer ping;
+        private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
         private boolean awaitsPong;
 
         Probe(String member, ContextInternal context, Supplier<Future<NetSocket>> dialer, @Nullable Buffer ping) {
@@ -75,14 +77,14 @@ final class StalledMembers {
             this.ping = ping;
         }
 
-        void run(long retryMillis) {
+        void run() {
             if (isClosed || !recipients.isListed(member)) {
                 end();
             } else if (equals(probes.get(member))) {
                 if (!awaitsPong && !recipients.silent().contains(member)) {
                     dialer.get().onSuccess(this::connected);
                 }
-                context.setTimer(retryMillis, timer -> run(Math.min(MAX_RETRY_MILLIS, 2 * retryMillis)));
+                context.setTimer(backoff.nextMillis(), timer -> run());
             }
         }
 
