@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps;
 
-import io.gossip.common.internal.status.GroupPort;
-import io.gossip.common.internal.status.Ports;
 import io.gossip.cluster.MapFullException;
 import io.gossip.cluster.internal.maps.fallback.FallbackBudgetExceededException;
 import io.gossip.cluster.internal.maps.replication.MapReplicator;
@@ -13,6 +11,8 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.StateVersionAckTracker;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
+import io.gossip.common.internal.status.GroupPort;
+import io.gossip.common.internal.status.Ports;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.GossipNode;
@@ -282,13 +282,20 @@ public final class LocalReplicaMapAccess {
         };
     }
 
-    /** Undoes a write of this member, also during an overload or a catch-up. That write was admitted, which bounds these removals. */
-    void undo(Supplier<VersionedMapEntry> removal) {
+    /**
+     * Undoes a write of this member, also during an overload or a catch-up. That write was admitted, which bounds these removals.
+     *
+     * @param removal returns null if nothing is left to undo
+     */
+    void undo(Supplier<@Nullable VersionedMapEntry> removal) {
         try {
             NodeInternals.of(node).execute(() -> {
                 if (maps.isWritable()) {
                     maps.wake();
-                    maps.replica().write(removal.get(), outcome -> {});
+                    VersionedMapEntry entry = removal.get();
+                    if (entry != null) {
+                        maps.replica().write(entry, outcome -> {});
+                    }
                 }
             });
         } catch (RejectedExecutionException closed) {
@@ -335,9 +342,7 @@ public final class LocalReplicaMapAccess {
     }
 
     private boolean mayBeHolder() {
-        return Ports.group(node)
-                .filter(GroupPort::mayBeHolder)
-                .isPresent();
+        return Ports.group(node).filter(GroupPort::mayBeHolder).isPresent();
     }
 
     /** Starts the held operations if this member has caught up, and fails the overdue ones. Called on the node. */

@@ -85,9 +85,11 @@ record ReplicatedSessions(String name, LocalReplicaMapAccess access, MapReplicat
 
     @Override
     public Future<Void> revoke(String id) {
-        // An ordinary write reports the outcome, but may be refused, and nobody would repeat it.
-        access.undo(() -> removal(key(id), DELETED));
-        return end(key(id)).onSuccess(ended -> notes().withdraw(id));
+        QualifiedMapKey key = key(id);
+        Future<Void> removed = end(key);
+        // That write reports the outcome, but may be held or refused, and nobody would repeat it.
+        access.undo(() -> maps.store().finalRank(key) >= DELETED ? null : removal(key, DELETED));
+        return removed.onSuccess(ended -> notes().withdraw(id));
     }
 
     @Override
