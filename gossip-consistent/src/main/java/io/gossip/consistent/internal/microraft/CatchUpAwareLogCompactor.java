@@ -57,6 +57,7 @@ final class CatchUpAwareLogCompactor {
 
     private final RaftState raft;
     private final FollowerLinks links;
+    private final EvenVoterQuorumWorkaround quorum;
     private final AcceleratedRaftClock clock;
     private final PatchedMicroRaftNode.Host host;
     private final ReplicaStore store;
@@ -72,12 +73,14 @@ final class CatchUpAwareLogCompactor {
     CatchUpAwareLogCompactor(
             RaftState raft,
             FollowerLinks links,
+            EvenVoterQuorumWorkaround quorum,
             AcceleratedRaftClock clock,
             PatchedMicroRaftNode.Host host,
             ReplicaStore store,
             int snapshotEntries) {
         this.raft = raft;
         this.links = links;
+        this.quorum = quorum;
         this.clock = clock;
         this.host = host;
         this.store = store;
@@ -150,8 +153,9 @@ final class CatchUpAwareLogCompactor {
         for (Map.Entry<RaftEndpoint, FollowerState> member :
                 leadership.getFollowerStates().entrySet()) {
             FollowerState follower = member.getValue();
+            long heardMillis = quorum.arrivalMillis(member.getKey(), follower.responseTimestamp());
             if (isHelped(member.getKey())
-                    && clock.millis() - follower.responseTimestamp() < SILENCE_MILLIS
+                    && clock.millis() - heardMillis < SILENCE_MILLIS
                     && (follower.matchIndex() < lowestCaughtUpIndex() || isLaggingLearner(member.getKey()))) {
                 return true;
             }
