@@ -16,7 +16,6 @@ import io.gossip.transport.internal.discovery.RetryingHostResolver;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.DirectoryStore;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
@@ -308,8 +307,10 @@ final class NodeStarter {
                     String reason = "cannot listen on TCP " + address + " (the peer port): "
                             + ErrorTextSanitizer.oneLine(failure);
                     if (number != 0) {
-                        return Future.failedFuture(new BindException(reason
-                                + "; stop the process that uses the port, or set another peerPort (--peer-port)"));
+                        return Future.failedFuture(
+                                new BindException(
+                                        reason
+                                                + "; stop the process that uses the port, or set another peer-port (GOSSIP_PEER_PORT)"));
                     }
                     logger.log(
                             Level.WARNING,
@@ -358,7 +359,7 @@ final class NodeStarter {
             driver.ended().onComplete(ended -> port.close());
         }
         NodeStartupInfo startup = startupInfo(engine.config().self(), socket.address(), port);
-GossipNode node = new GossipNode(context, startup, directory, socket, memory, driver, port);
+        GossipNode node = new GossipNode(context, startup, directory, socket, memory, driver, port);
         if (!context.closeWithOwner(node::close)) {
             throw new IllegalStateException(
                     "Cannot start the gossip node, because Vert.x is closed or the calling verticle was undeployed."

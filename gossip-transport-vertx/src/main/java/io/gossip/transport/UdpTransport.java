@@ -102,7 +102,7 @@ public final class UdpTransport implements Transport {
 
     private static BindException named(GossipAddress listenAddress, Throwable failure) {
         BindException named = new BindException("cannot listen on UDP " + listenAddress + ": "
-                + ErrorTextSanitizer.oneLine(failure) + "; stop the process that uses the port, or set listenAddress"
+                + ErrorTextSanitizer.oneLine(failure) + "; stop the process that uses the port, or set gossip-addr"
                 + " (GOSSIP_GOSSIP_ADDR) to HOST:PORT with a free port and an address of this machine");
         named.initCause(failure);
         return named;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import io.gossip.transport.internal.node.NodeLocal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.Effect;
@@ -12,6 +11,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.TransportHealth.State;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.NodeLocal;
 import io.gossip.transport.lifeline.Mail;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -102,13 +102,16 @@ class GossipNodeTest {
 
     @Test
     void keepsOneLocalObjectForEachNodeAndKey() {
-NodeInternals node = NodeInternals.of(fixture.start(fixture.options("x")));
-NodeInternals other = NodeInternals.of(fixture.start(fixture.options("y")));
-NodeLocal<Object> key = new NodeLocal<>(Object::new);
-Object first = node.local(key);
+        NodeInternals node = NodeInternals.of(fixture.start(fixture.options("x")));
+        NodeInternals other = NodeInternals.of(fixture.start(fixture.options("y")));
+        NodeLocal<Object> key = new NodeLocal<>(Object::new);
+        Object first = node.local(key);
 
-assertThat(first).isSameAs(node.local(key)).isNotSameAs(other.local(key)).isNotSameAs(node.local(new NodeLocal<>(Object::new)));
-}
+        assertThat(first)
+                .isSameAs(node.local(key))
+                .isNotSameAs(other.local(key))
+                .isNotSameAs(node.local(new NodeLocal<>(Object::new)));
+    }
 
     @Test
     @SuppressWarnings("deprecation")
@@ -152,7 +155,7 @@ assertThat(first).isSameAs(node.local(key)).isNotSameAs(other.local(key)).isNotS
                 .satisfies(failure -> assertThat(failure)
                         .hasMessageContaining(
                                 Objects.requireNonNull(failure.getCause()).getMessage()))
-                .hasMessageEndingWith("; stop the process that uses the port, or set listenAddress"
+                .hasMessageEndingWith("; stop the process that uses the port, or set gossip-addr"
                         + " (GOSSIP_GOSSIP_ADDR) to HOST:PORT with a free port and an address of this machine");
     }
 

@@ -71,6 +71,7 @@ final class ForegroundRunner {
         return message.replaceAll("\\blistenAddress\\b", "--gossip-addr")
                 .replaceAll("\\badvertiseAddress\\b", "--advertise-addr")
                 .replaceAll("\\bmaxDatagramBytes\\b", "--max-datagram")
+                .replaceAll("(set|set another) (gossip-addr|peer-port) ", "$1 --$2 ")
                 .replace("set another host or port", "set another --listen-addr");
     }
 

@@ -23,6 +23,9 @@ class ForegroundRunnerTest {
 
     @Test
     void replacesJavaOptionNamesWithFlags() {
+        assertThat(ForegroundRunner.toCommandFailure(
+                        new BindException("set gossip-addr (A) or set another peer-port (B)")))
+                .hasMessage("set --gossip-addr (A) or set another --peer-port (B)");
         assertThat(ForegroundRunner.toCommandFailure(new BindException("in use; set another listenAddress")))
                 .hasMessage("in use; set another --gossip-addr");
         assertThat(ForegroundRunner.toCommandFailure(new IllegalStateException("in use, set another host or port")))

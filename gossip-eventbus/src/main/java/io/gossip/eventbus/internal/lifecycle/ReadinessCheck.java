@@ -73,7 +73,11 @@ public final class ReadinessCheck {
             return ready("no other seed node is configured");
         }
         if (timeoutMillis > 0 && nowNanos - startNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
-            return ready("no peer has answered within " + timeoutMillis + " ms, so the ready timeout has expired");
+            // 0 means no limit, so 1 ms is the way to ask for no wait. The admin server does that.
+            return ready(
+                    timeoutMillis == 1
+                            ? "no peer has answered yet, and this member does not wait for one"
+                            : "no peer has answered within " + timeoutMillis + " ms, so the ready timeout has expired");
         }
         return notReady(
                 "no peer has answered yet, seed nodes: " + String.join(", ", otherSeedNodes)
