@@ -43,10 +43,7 @@ class FirstKeysTest {
     }
 
     private void stepUntil(BooleanSupplier condition) {
-        for (int millis = 0; !condition.getAsBoolean(); millis++) {
-            assertThat(millis).isLessThan(600_000);
-            cluster.run(Duration.ofMillis(1));
-        }
+        cluster.runUntil(condition, Duration.ofMinutes(10), Duration.ofMillis(1));
     }
 
     @ParameterizedTest

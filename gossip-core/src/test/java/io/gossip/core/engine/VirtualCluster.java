@@ -312,12 +312,16 @@ final class VirtualCluster {
 
     /** Runs until a condition holds, which is checked every 10 ms. Fails after {@code limit}. */
     Duration runUntil(BooleanSupplier condition, Duration limit) {
+        return runUntil(condition, limit, Duration.ofMillis(10));
+    }
+
+    Duration runUntil(BooleanSupplier condition, Duration limit, Duration step) {
         long start = nowNanos;
         while (!condition.getAsBoolean()) {
             if (nowNanos - start > limit.toNanos()) {
                 throw new AssertionError("condition not met within " + limit);
             }
-            run(Duration.ofMillis(10));
+            run(step);
         }
         return Duration.ofNanos(nowNanos - start);
     }

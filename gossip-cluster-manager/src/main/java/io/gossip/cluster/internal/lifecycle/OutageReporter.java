@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Runs {@link Outage} on a node, and announces an overdue one to new members. Confined to the context of the node. */
-final class OutageReporter {
-    private static final String OVERDUE_KEY = "gossip:hold-expired";
+public final class OutageReporter {
+    public static final String OVERDUE_KEY = "gossip:hold-expired";
     private static final long STEP_MILLIS = 1_000;
 
     private final MemberTable members;

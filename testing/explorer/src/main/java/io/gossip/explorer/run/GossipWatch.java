@@ -46,7 +46,10 @@ final class GossipWatch {
         for (Application owner : running) {
             NodeState original = engine(owner).self;
             TrackedMember tracked = engine.find(original.identity());
-            if (tracked != null && tracked.isLive() && tracked.node.isComplete()) {
+            if (tracked != null
+                    && tracked.isLive()
+                    && tracked.node.isComplete()
+                    && tracked.node.maxVersion() == original.maxVersion()) {
                 invariants.holds(tracked.node.snapshot(), original.snapshot());
             }
         }

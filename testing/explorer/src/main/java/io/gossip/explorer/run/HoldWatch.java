@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
-import io.gossip.common.internal.status.ManagerPort;
+import io.gossip.cluster.internal.lifecycle.OutageReporter;
 import io.gossip.cluster.internal.status.ServingMembers;
+import io.gossip.common.internal.status.ManagerPort;
 import io.gossip.core.internal.table.Member;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
@@ -13,7 +14,6 @@ import java.util.Map;
 
 /** Records which members {@linkplain Life#wasReleasedBesideOthers end their hold beside a serving member}. */
 final class HoldWatch {
-    private static final String OVERDUE_KEY = "gossip:hold-expired";
 
     /** For each held member, those that it took for serving at the last sample. */
     private final Map<Life, List<Life>> held = new HashMap<>();
@@ -38,9 +38,10 @@ final class HoldWatch {
             if (listed == null || other.equals(process) || listed.isLite()) {
                 continue;
             }
-            if (listed.announces(OVERDUE_KEY)) {
+            if (listed.announces(OutageReporter.OVERDUE_KEY)) {
                 return List.of();
             }
+            // Not the product's serves(), because a fault in it would then excuse itself.
             if (other.life().leaving == History.NEVER
                     && listed.isLive()
                     && ServingMembers.isReady(listed)
