@@ -2,11 +2,8 @@
 package io.gossip.web;
 
 import static io.gossip.web.internal.settings.HttpOptionTable.LISTEN_ADDRESS;
-import static io.gossip.web.internal.settings.HttpOptionTable.READ_TOKEN_FILE;
-import static io.gossip.web.internal.settings.HttpOptionTable.SET_KV_BY_POST_ONLY;
 import static io.gossip.web.internal.settings.HttpOptionTable.TLS_CERTIFICATE;
 import static io.gossip.web.internal.settings.HttpOptionTable.TLS_KEY;
-import static io.gossip.web.internal.settings.HttpOptionTable.WRITE_TOKEN_FILE;
 
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.RawSetting;
@@ -40,16 +37,11 @@ record HttpSettings(List<RawSetting> settings) {
 
     GossipWebOptions options() {
         OptionValueStore http = values();
-        HostPort address = address();
-        GossipWebOptions options = new GossipWebOptions(
-                        json(WebOptionTable.OPTIONS).put("security", json(WebOptionTable.SECURITY_OPTIONS)))
-                .setHost(address.host())
-                .setPort(address.port())
-                .setSetKeyByGet(!http.get(SET_KV_BY_POST_ONLY))
+        JsonObject web = HttpOptionTable.webJson(
+                json(WebOptionTable.OPTIONS), json(WebOptionTable.SECURITY_OPTIONS), http, address());
+        GossipWebOptions options = new GossipWebOptions(web)
                 .setGossipIntervalMillis(
                         new GossipNodeOptions(json(NodeOptionTable.OPTIONS)).getGossipIntervalMillis());
-        // The JSON form lacks the files, so with this it refuses everybody instead of nobody.
-        options.getSecurity().setTokenRequired(http.isSet(READ_TOKEN_FILE) || http.isSet(WRITE_TOKEN_FILE));
         String certificate = http.find(TLS_CERTIFICATE);
         String key = http.find(TLS_KEY);
         if (certificate != null && key != null) {
@@ -84,10 +76,6 @@ record HttpSettings(List<RawSetting> settings) {
     }
 
     private JsonObject json(OptionTable table) {
-        JsonObject json = new JsonObject();
-        settings.stream()
-                .filter(setting -> setting.key().table().equals(table))
-                .forEach(setting -> json.put(setting.key().option().name(), setting.toJson()));
-        return json;
+        return RawSetting.jsonOf(settings, table);
     }
 }

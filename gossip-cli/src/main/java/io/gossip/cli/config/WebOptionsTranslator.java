@@ -2,7 +2,6 @@
 package io.gossip.cli.config;
 
 import static io.gossip.web.internal.settings.HttpOptionTable.READ_TOKEN_FILE;
-import static io.gossip.web.internal.settings.HttpOptionTable.SET_KV_BY_POST_ONLY;
 import static io.gossip.web.internal.settings.HttpOptionTable.TLS_CERTIFICATE;
 import static io.gossip.web.internal.settings.HttpOptionTable.TLS_KEY;
 import static io.gossip.web.internal.settings.HttpOptionTable.WRITE_TOKEN_FILE;
@@ -21,7 +20,6 @@ import io.gossip.web.WebOptionTable;
 import io.gossip.web.WebSecurityOptions;
 import io.gossip.web.internal.settings.HttpOptionTable;
 import io.gossip.web.internal.settings.TokenFile;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,19 +41,16 @@ final class WebOptionsTranslator {
             OptionValueStore http,
             HostPort address,
             ValidationErrorCollector errors) {
-        JsonObject json = configuration
-                .toJson(WebOptionTable.OPTIONS)
-                .put("security", configuration.toJson(WebOptionTable.SECURITY_OPTIONS));
-        GossipWebOptions web = new GossipWebOptions(json)
-                .setHost(address.host())
-                .setPort(address.port())
-                .setSetKeyByGet(!http.get(SET_KV_BY_POST_ONLY));
+        GossipWebOptions web = new GossipWebOptions(HttpOptionTable.webJson(
+                configuration.toJson(WebOptionTable.OPTIONS),
+                configuration.toJson(WebOptionTable.SECURITY_OPTIONS),
+                http,
+                address));
         web.setAdvertiseAddress(MemberLibraryOptions.canonical(web.getAdvertiseAddress()));
         List<AccessToken> tokens = new ArrayList<>();
         for (TokenRole role : TokenRole.values()) {
             String file = http.find(tokenFileOption(role));
             if (file != null) {
-                web.getSecurity().setTokenRequired(true);
                 tokens.addAll(readTokens(Path.of(file), role, errors));
             }
         }

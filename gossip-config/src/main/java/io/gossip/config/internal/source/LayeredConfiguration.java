@@ -135,13 +135,7 @@ public final class LayeredConfiguration {
 
     /** {@return the options of one table that are set, in their JSON form} All settings must be valid. */
     public JsonObject toJson(OptionTable table) {
-        JsonObject json = new JsonObject();
-        settings.forEach((key, setting) -> {
-            if (key.table().equals(table)) {
-                json.put(key.option().name(), setting.toJson());
-            }
-        });
-        return json;
+        return RawSetting.jsonOf(settings.values(), table);
     }
 
     /** {@return the keys whose values differ between the two configurations, in the order of the keys} */

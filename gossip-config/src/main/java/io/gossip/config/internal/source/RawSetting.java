@@ -6,9 +6,11 @@ import io.gossip.config.internal.key.ConfigKey.Shape;
 import io.gossip.config.internal.text.DurationFormat;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.transport.option.OptionException;
+import io.gossip.transport.option.OptionTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,6 +86,15 @@ public record RawSetting(ConfigKey key, List<String> values, SettingOrigin origi
         List<String> valid =
                 items().stream().filter(item -> itemError(item).isEmpty()).toList();
         return valid.isEmpty() ? Optional.empty() : Optional.of(new RawSetting(key, valid, origin));
+    }
+
+    /** {@return those of the settings that belong to a table, in the JSON form of its options} All must be valid. */
+    public static JsonObject jsonOf(Collection<RawSetting> settings, OptionTable table) {
+        JsonObject json = new JsonObject();
+        settings.stream()
+                .filter(setting -> setting.key().table().equals(table))
+                .forEach(setting -> json.put(setting.key().option().name(), setting.toJson()));
+        return json;
     }
 
     /** {@return the value in the JSON form of the key's option} All items must be valid. */

@@ -7,10 +7,12 @@ import static io.gossip.transport.option.ConfigKeyMetadata.Topic.HTTP;
 
 import io.gossip.config.internal.type.AddressType;
 import io.gossip.config.internal.type.PathType;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
+import io.vertx.core.json.JsonObject;
 
 /** The HTTP keys that have no option of the same form in Java, such as an address that becomes a host and a port. */
 public final class HttpOptionTable {
@@ -58,4 +60,17 @@ public final class HttpOptionTable {
             .live();
 
     private HttpOptionTable() {}
+
+    /** {@return the JSON form of the web options, from the settings of their two tables and the values of this one} It lacks the files. */
+    public static JsonObject webJson(JsonObject web, JsonObject security, OptionValueStore http, HostPort address) {
+        JsonObject ownSecurity = security.copy();
+        if (http.isSet(READ_TOKEN_FILE) || http.isSet(WRITE_TOKEN_FILE)) {
+            ownSecurity.put("tokenRequired", true); // without the files, it then refuses everybody instead of nobody
+        }
+        return web.copy()
+                .put("host", address.host())
+                .put("port", address.port())
+                .put("setKeyByGet", !http.get(SET_KV_BY_POST_ONLY))
+                .put("security", ownSecurity);
+    }
 }
