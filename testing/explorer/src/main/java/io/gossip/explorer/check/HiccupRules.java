@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * {@link BusRules} excuse. That nothing is applied or delivered twice is left to the rules that hold for all members.
  */
 record HiccupRules(History history, Exemptions exemptions) {
+    private static final long CATCH_UP_MILLIS = 8_000;
+
     Verdict checkOperations() {
         Verdict verdict = new Verdict();
         for (Operation operation : history.operations) {
@@ -28,7 +30,7 @@ record HiccupRules(History history, Exemptions exemptions) {
                 verdict.judge(
                         operation.hasSucceeded(),
                         Harm.FAILURE,
-                        operation.kind.isConsistent() ? forFailure(operation, hiccup) : null,
+                        operation.kind.isConsistent() ? forFailure(operation, hiccup) : forCatchUp(operation, hiccup),
                         () -> operation + ", although the only fault was a hiccup from "
                                 + History.format(hiccup.from()));
             }
@@ -54,9 +56,21 @@ record HiccupRules(History history, Exemptions exemptions) {
         if (hiccup.isSlowness() && !group.votersAt(to).all().stream().allMatch(HiccupRules::waits)) {
             return Reason.LEADER_IMPAIRED; // elections adapt only at voters with the setting
         }
+        return forHolder(operation, hiccup);
+    }
+
+    /** A holder's operation on an eventually consistent map gets only the usual time for its member to catch up after a pause. */
+    private @Nullable Reason forCatchUp(Operation operation, Hiccup hiccup) {
+        boolean hasWaited = operation.returned - operation.invoked >= CATCH_UP_MILLIS
+                && exemptions.faults().hasResumed(operation.life, hiccup.from(), operation.returned);
+        return hasWaited && !operation.hasSucceeded() ? forHolder(operation, hiccup) : null;
+    }
+
+    private @Nullable Reason forHolder(Operation operation, Hiccup hiccup) {
+        double from = Math.min(operation.invoked, hiccup.from());
         return Reason.HELD_LOCK.when(history.holds.stream()
-                .anyMatch(hold -> hold.life.equals(life)
-                        && hold.from <= to
+                .anyMatch(hold -> hold.life.equals(operation.life)
+                        && hold.from <= operation.returned
                         && hold.finished >= (hold.wasRevoked ? from : operation.invoked)));
     }
 

@@ -115,6 +115,19 @@ class WorkloadRulesTest {
         assertBreaks(Checker.WAITING_OPERATIONS, () -> hold.wasRevoked = false);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSessionWriteFailsOnlyAtAHolderThatHasNotCaughtUpInTheUsualTime(boolean staysHolder) {
+        hiccup(Action.PAUSE);
+        lostHold();
+        Operation write = new Operation(Operation.Kind.SESSION_PUT, one, "key", "v1", 120_000);
+        write.returned = 128_000;
+        write.failure = "not caught up";
+        history.operations.add(write);
+
+        assertBreaks(Checker.WAITING_OPERATIONS, staysHolder ? () -> write.returned-- : history.holds::clear);
+    }
+
     @Test
     void twoOutagesAreMoreThanAHiccup() {
         hiccup(Action.ISOLATE);
