@@ -11,7 +11,7 @@ import java.util.List;
  * <p>A node asks at its start, then every {@linkplain GossipNodeOptions#setSeedRefreshMillis refresh interval}, and sooner while it
  * is alone. It also asks, at most once a second, when the member at a supplied address ends or an unknown node responds.
  * Each result replaces the previous one. If the source throws, fails or takes more than 10 s, the node logs a warning,
- * keeps the previous seeds and asks again later. A late result replaces the previous seeds after that call, unless there is a newer one.
+ * keeps the previous seeds and asks again later. A late result is used when it arrives, unless there is a newer one.
  *
  * <p><b>Threads:</b> called on an event loop of Vert.x, so it must not block. The future may complete on any thread.
  *

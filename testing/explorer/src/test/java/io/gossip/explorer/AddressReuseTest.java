@@ -272,6 +272,24 @@ class AddressReuseTest {
         });
     }
 
+    /** A member joins only at an address that a lookup has just confirmed, so a late result must count as one. */
+    @Test
+    void memberJoinsThroughASourceThatIsAlwaysLate() {
+        Simulation.run(3, simulation -> {
+            Host seed = simulation.addHost("seed");
+            Member first = new Application(simulation, "shop").start(seed, false);
+            Host host = simulation.addHost("other");
+            Member other = host.startNode(new GossipNodeOptions()
+                    .setListenAddress(host.gossipAddress())
+                    .setSeedSource(vertx -> vertx.timer(12_000).map(List.of(seed.gossipAddress()))));
+
+            simulation.sleep(Duration.ofSeconds(60));
+
+            assertThat(List.of(live(simulation, first), live(simulation, other)))
+                    .containsOnly(2);
+        });
+    }
+
     /** The partition outlasts the dead-node grace period, so neither side knows a member of the other. */
     @Test
     void longPartitionHealsIfAllSeedsAreOnOneSideAndHaveBeenReplaced() {

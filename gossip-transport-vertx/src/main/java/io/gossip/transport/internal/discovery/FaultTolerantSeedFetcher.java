@@ -31,6 +31,7 @@ public final class FaultTolerantSeedFetcher {
     private final TimerScheduler timers;
     private final Logger logger;
     private List<HostPort> latest = List.of();
+    private Runnable lateResultHandler = () -> {};
     private long calls;
     private long latestCall;
     private boolean isFailing;
@@ -53,6 +54,11 @@ public final class FaultTolerantSeedFetcher {
                                 () -> Objects.requireNonNull(source.seeds(context.vertx()), "it returned no future")),
                         context,
                         logger);
+    }
+
+    /** Sets what runs when a call that has timed out replaces the {@linkplain #latest seeds} after all. */
+    void onLateResult(Runnable handler) {
+        lateResultHandler = handler;
     }
 
     /** {@return the last successful result} */
@@ -79,6 +85,9 @@ public final class FaultTolerantSeedFetcher {
                     if (call > latestCall) {
                         latestCall = call;
                         latest = seeds;
+                        if (result.future().failed()) {
+                            lateResultHandler.run();
+                        }
                     }
                     result.tryComplete(seeds);
                 })

@@ -134,6 +134,13 @@ public final class PeriodicSeedRefresher {
      */
     public Future<Void> start(Consumer<Set<GossipAddress>> receiver) {
         resolved = receiver;
+        if (seedPoller != null) {
+            seedPoller.onLateResult(() -> {
+                if (!stopped) {
+                    useSupplied(lookups, true);
+                }
+            });
+        }
         reportChanges();
         return needsLookups() ? lookUp() : Future.succeededFuture();
     }
@@ -276,17 +283,18 @@ public final class PeriodicSeedRefresher {
         if (latestPoll.isComplete()) {
             latestPoll = source.refresh();
         }
-        return latestPoll.compose(seeds -> {
-            if (lookup != lookups) {
-                return Future.succeededFuture();
-            }
-            updateKnown();
-            reportChanges();
-            reportConfirmed(source.isFailing() ? Set.of() : addressesOf(this::isSupplied));
-            return resolveNames(
-                    lookup,
-                    names().stream().filter(name -> !configured.contains(name)).toList());
-        });
+        return latestPoll.compose(
+                seeds -> lookup == lookups ? useSupplied(lookup, !source.isFailing()) : Future.succeededFuture());
+    }
+
+    /** Reports the latest seeds of the source, and resolves their names. Only a new result confirms its addresses. */
+    private Future<Void> useSupplied(long lookup, boolean isNew) {
+        updateKnown();
+        reportChanges();
+        reportConfirmed(isNew ? addressesOf(this::isSupplied) : Set.of());
+        return resolveNames(
+                lookup,
+                names().stream().filter(name -> !configured.contains(name)).toList());
     }
 
     private Future<Void> resolveNames(long lookup, List<HostPort> names) {
