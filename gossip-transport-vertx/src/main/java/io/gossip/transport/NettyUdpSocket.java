@@ -76,6 +76,9 @@ final class NettyUdpSocket extends AbstractGossipSocket {
         channel.config()
                 .setReceiveBufferSize(receiveBufferBytes)
                 .setRecvByteBufAllocator(new TimeLimitedReceiveAllocator(environment::nanoTime));
+        if (channel.config().getSendBufferSize() < SharedEventLoopUdpBuffers.MAX_DATAGRAM_BYTES) {
+            channel.config().setSendBufferSize(UdpTransport.SEND_BUFFER_BYTES);
+        }
     }
 
     private void bind(@Nullable Throwable failure, ByteBufAllocator allocator, Promise<NettyUdpSocket> opened) {

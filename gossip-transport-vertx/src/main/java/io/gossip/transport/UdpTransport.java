@@ -26,6 +26,12 @@ public final class UdpTransport implements Transport {
     /** The default size of the receive buffer: 1 MiB. */
     public static final int DEFAULT_RECEIVE_BUFFER_BYTES = 1024 * 1024;
 
+    /**
+     * The default of Linux. macOS rejects a datagram that exceeds the send buffer, which has 9,216 bytes there with Netty's native
+     * transport.
+     */
+    static final int SEND_BUFFER_BYTES = 212_992;
+
     static final int MAX_DATAGRAM_BYTES = SharedEventLoopUdpBuffers.MAX_DATAGRAM_BYTES;
 
     private final int receiveBufferBytes;

@@ -30,8 +30,10 @@ final class VertxUdpSocket extends AbstractGossipSocket {
     /** Opens a socket. Must be called on the context that will own it. */
     static Future<GossipSocket> open(Vertx vertx, GossipAddress listenAddress, int receiveBufferBytes) {
         // Without an explicit size, Vert.x silently truncates datagrams to 2,048 bytes.
-        DatagramSocket socket = vertx.createDatagramSocket(
-                new DatagramSocketOptions().setIpV6(listenAddress.isIpv6()).setReceiveBufferSize(receiveBufferBytes));
+        DatagramSocket socket = vertx.createDatagramSocket(new DatagramSocketOptions()
+                .setIpV6(listenAddress.isIpv6())
+                .setReceiveBufferSize(receiveBufferBytes)
+                .setSendBufferSize(UdpTransport.SEND_BUFFER_BYTES));
         return socket.listen(listenAddress.port(), listenAddress.host())
                 .<GossipSocket>map(bound -> new VertxUdpSocket(
                         vertx,
