@@ -5,6 +5,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The {@code poll} system call reports this without a write. Java offers it only for its own channels, so this class
  * calls the JDK's internal method by reflection. The manifest of the program's jar opens that package. If the method is
- * unavailable, the next write detects the closed reader.
+ * unavailable, and on macOS and Windows, the next write detects the closed reader.
  */
 final class ClosedPipeDetector {
     private static final @Nullable Method POLL = poll();
@@ -34,10 +35,15 @@ final class ClosedPipeDetector {
 
     /** {@return whether a write failed because the reader has closed} */
     static boolean isReaderClosed(IOException failure) {
+        // Polling reports nothing on macOS, and fails on Windows. The message alone is not enough, because it may be
+        // translated.
+        if (String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains("pipe")) {
+            return true;
+        }
         try {
             return pollEvents(0) != 0;
         } catch (UnsupportedOperationException unknown) {
-            return String.valueOf(failure.getMessage()).contains("pipe");
+            return false;
         }
     }
 

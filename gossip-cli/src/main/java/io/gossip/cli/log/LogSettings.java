@@ -25,6 +25,10 @@ public record LogSettings(Map<String, Level> levels, boolean json, List<String> 
     public static final String VARIABLE = "GOSSIP_LOG";
 
     private static final String PRODUCT_LOGGER = "io.gossip";
+
+    /** On macOS, it warns at every start that Netty's native DNS library is missing. Seed nodes are resolved by the JDK. */
+    private static final String DNS_LOGGER = "io.netty.resolver.dns.DnsServerAddressStreamProviders";
+
     private static final String ROOT = "ROOT";
     private static final String JSON = "json";
     private static final Map<String, Level> NAMES = Map.of(
@@ -80,6 +84,7 @@ public record LogSettings(Map<String, Level> levels, boolean json, List<String> 
                 logger.setLevel(null);
             }
         }
+        context.getLogger(DNS_LOGGER).setLevel(Level.ERROR);
         levels.forEach((logger, level) -> context.getLogger(logger).setLevel(level));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import io.netty.resolver.dns.DnsServerAddressStreamProviders;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,18 @@ final class LogSettingsTest {
     void setsTheLevelsOfOtherLoggers() {
         assertThat(LogSettings.parse("trace, io.netty=info ,root=error").levels())
                 .isEqualTo(Map.of("ROOT", Level.ERROR, "io.gossip", Level.TRACE, "io.netty", Level.INFO));
+    }
+
+    @Test
+    void hidesTheDnsWarningOfMacOsUnlessItsLoggerIsNamed() {
+        LoggerContext context = new LoggerContext();
+        String logger = DnsServerAddressStreamProviders.class.getName();
+
+        LogSettings.parse("").apply(context);
+        assertThat(context.getLogger(logger).isWarnEnabled()).isFalse();
+
+        LogSettings.parse(logger + "=warn").apply(context);
+        assertThat(context.getLogger(logger).isWarnEnabled()).isTrue();
     }
 
     @Test
