@@ -119,7 +119,7 @@ public final class ConfigCommand implements Callable<Integer> {
     }
 
     private void printWarnings(ValidatedNodeConfig config) {
-        config.configuration().file().warnings().forEach(streams::printError);
+        config.configuration().warnings().forEach(streams::printError);
         ClusterIdCheck.warning(config.member().gossip().getNode().getClusterId())
                 .ifPresent(streams::printError);
     }

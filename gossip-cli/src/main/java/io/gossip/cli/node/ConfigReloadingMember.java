@@ -79,7 +79,7 @@ final class ConfigReloadingMember {
     Future<GossipServer> start(InProcessMemberRunner lifecycle) {
         running.log().apply();
         sources.warnings(System.getProperties()).forEach(LOG::warn);
-        running.configuration().file().warnings().forEach(LOG::warn);
+        running.configuration().warnings().forEach(LOG::warn);
         SystemdCredentials.warnings(System.getenv(), files).forEach(LOG::warn);
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
             LOG.info("Configuration file {} contains no settings", sources.file());
@@ -221,7 +221,7 @@ final class ConfigReloadingMember {
             running = change.next();
             truncationGuard.accept(change.wanted().configuration().file());
             change.next().log().apply();
-            change.wanted().configuration().file().warnings().forEach(LOG::warn);
+            change.wanted().configuration().warnings().forEach(LOG::warn);
             List<String> needRestart = new ArrayList<>(change.wanted().differences(change.next()));
             needRestart.addAll(changed.needRestart());
             return report(change.next().differences(change.before()), needRestart);

@@ -8,6 +8,7 @@ import io.gossip.config.internal.source.ParsedConfigFile;
 import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.source.SettingOrigin;
 import io.gossip.config.internal.type.PathType;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -130,6 +131,10 @@ final class ParsedConfigFileBuilder {
     }
 
     private String resolveAgainstFile(String name) {
-        return name.isEmpty() ? name : file.resolveSibling(name).toString();
+        try {
+            return name.isEmpty() ? name : file.resolveSibling(name).toString();
+        } catch (InvalidPathException invalid) {
+            return name; // the setting reports it, with its line
+        }
     }
 }

@@ -101,6 +101,14 @@ public final class LayeredConfiguration {
                 .toList();
     }
 
+    /** {@return the warnings about the file, and about the values of the settings} */
+    public List<String> warnings() {
+        return Stream.concat(
+                        file.warnings().stream(),
+                        settings.values().stream().flatMap(setting -> setting.warnings().stream()))
+                .toList();
+    }
+
     /** {@return the keys whose intended value is unknown, because it is invalid or could not be parsed} */
     public Set<ConfigKey> invalidKeys() {
         Stream<ConfigKey> unparsed = file.invalidKeys().stream()

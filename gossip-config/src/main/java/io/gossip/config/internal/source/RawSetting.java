@@ -70,6 +70,14 @@ public record RawSetting(ConfigKey key, List<String> values, SettingOrigin origi
         return reasons.stream().map(this::error).toList();
     }
 
+    /** {@return what is probably a mistake in a valid setting, prefixed with its origin} */
+    public List<String> warnings() {
+        return items().stream()
+                .flatMap(item -> UnexpandedValueCheck.warning(key, item).stream())
+                .map(this::error)
+                .toList();
+    }
+
     /** {@return a redacted error about this setting, prefixed with its origin} */
     public String error(String reason) {
         return ErrorMessageSecretRedactor.of(origin.describe(key) + ": " + reason);

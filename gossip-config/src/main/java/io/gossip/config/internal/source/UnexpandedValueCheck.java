@@ -5,6 +5,7 @@ import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.type.PathType;
 import io.gossip.config.internal.type.ScalarType;
 import io.gossip.config.internal.type.TextType;
+import java.io.File;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,10 +31,26 @@ final class UnexpandedValueCheck {
         if (placeholder.find()) {
             return Optional.of("the placeholder " + placeholder.group() + " is not expanded; write the actual value");
         }
-        if (type instanceof PathType && HOME.matcher(value).find()) {
+        if ((type instanceof PathType && HOME.matcher(value).find())
+                || (hasWindowsTilde(key, value) && !new File(value).exists())) {
             return Optional.of("~ is not expanded; write the full path");
         }
         return unmatchedQuote(value);
+    }
+
+    /** {@return a warning about a value that has no error, or empty if there is none} */
+    static Optional<String> warning(ConfigKey key, String value) {
+        return hasWindowsTilde(key, value)
+                ? Optional.of("~ is not expanded, so " + value
+                        + " is in a directory named ~; move it, and write the full path")
+                : Optional.empty();
+    }
+
+    /** Earlier releases accepted a tilde beside a backslash. If such a path exists, it may hold data, and so stays valid. */
+    private static boolean hasWindowsTilde(ConfigKey key, String value) {
+        return key.type() instanceof PathType
+                && !HOME.matcher(value).find()
+                && HOME.matcher(value.replace(File.separatorChar, '/')).find();
     }
 
     /** {@return an error if the text starts or ends with an unmatched quote, otherwise empty} */

@@ -71,6 +71,10 @@ public final class IgnoredSettings {
 
         List<String> warnings = new ArrayList<>();
         found.file().warnings().stream().filter(process::settle).forEach(warnings::add);
+        found.settings().stream()
+                .flatMap(setting -> setting.warnings().stream())
+                .filter(process::settle)
+                .forEach(warnings::add);
         if (!overridden.isEmpty()) {
             warnings.add("This member ignores " + list(overridden) + ", because it has other options from code or JSON."
                     + " To use the settings of the process, start from "
