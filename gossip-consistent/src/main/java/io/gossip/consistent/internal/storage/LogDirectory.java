@@ -313,9 +313,7 @@ final class LogDirectory implements Closeable {
             close(); // Windows cannot replace an open file
         }
         BatchFile next = checkpoint.renameTo(path);
-        if (log != null) {
-            closer.accept(log);
-        }
+        closer.accept(log != null ? log : () -> {});
         use(next);
         noteFlushed(next);
     }
