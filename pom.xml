@@ -358,6 +358,11 @@
         <version>${helm-java.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.marcnuri.helm-java</groupId>
+        <artifactId>linux-arm64</artifactId>
+        <version>${helm-java.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.deque.html.axe-core</groupId>
         <artifactId>selenium</artifactId>
         <version>${axe-core-selenium.version}</version>

@@ -178,4 +178,24 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- helm-java selects this library for the architecture "arm64", but the JDK calls it "aarch64". -->
+    <profile>
+      <id>linux-aarch64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>linux-arm64</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

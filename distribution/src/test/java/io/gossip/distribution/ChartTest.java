@@ -15,10 +15,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Renders the chart with Helm, and parses the result with the Kubernetes model classes. */
+@DisabledOnOs(value = OS.WINDOWS, architectures = "aarch64", disabledReason = "helm-java has no library for it")
 class ChartTest {
     private static final Path CHART = SourceTree.path("deploy/helm/gossip");
 

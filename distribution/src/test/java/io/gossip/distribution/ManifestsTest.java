@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Parses the manifests with the Kubernetes model classes. */
 class ManifestsTest {
@@ -64,8 +67,7 @@ class ManifestsTest {
     }
 
     @Test
-    void theComponentSwitchesToIpv6(@TempDir Path directory) throws IOException {
-        // kustomize accepts only relative paths.
+    void theComponentSwitchesToIpv6(@TempDir(factory = InTarget.class) Path directory) throws IOException {
         Path manifests = directory
                 .toRealPath()
                 .relativize(SourceTree.path("deploy/kubernetes").toRealPath());
@@ -76,6 +78,15 @@ class ManifestsTest {
         DeploymentAssertions members = new DeploymentAssertions(built(directory.toString()));
         members.areConsistent();
         assertThat(members.container().getArgs()).contains("--gossip-addr=[::]:7280");
+    }
+
+    /** kustomize accepts only relative paths, and Windows has none from one drive to another. */
+    static final class InTarget implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createTempDirectory(SourceTree.path("distribution/target"), "overlay");
+        }
     }
 
     private static Manifests built(String directory) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.distribution;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.condition.OS;
 
 /** The files of this project, and the programs of this machine. */
 final class SourceTree {
@@ -40,9 +42,10 @@ final class SourceTree {
     /** {@return a program of the search path, if it is there} */
     static Optional<Path> program(String name) {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
-        return List.of(path.split(":", -1)).stream()
-                .map(directory -> Path.of(directory, name))
-                .filter(Files::isExecutable)
+        return List.of(path.split(File.pathSeparator, -1)).stream()
+                .map(directory -> new File(directory, OS.WINDOWS.isCurrentOs() ? name + ".exe" : name))
+                .filter(File::canExecute)
+                .map(File::toPath)
                 .findFirst();
     }
 
@@ -53,11 +56,9 @@ final class SourceTree {
      */
     static String run(List<String> command) {
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectInput(
-                            ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-                    .start();
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            process.getOutputStream().close();
             try (InputStream output = process.getInputStream()) {
                 String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
                 if (process.waitFor() != 0) {

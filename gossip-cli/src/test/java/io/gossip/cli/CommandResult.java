@@ -15,6 +15,12 @@ import java.nio.charset.StandardCharsets;
  * @param err standard error
  */
 public record CommandResult(int status, String out, String err) {
+    /** Ends the lines with a line feed on every platform. */
+    public CommandResult {
+        out = out.replace(System.lineSeparator(), "\n");
+        err = err.replace(System.lineSeparator(), "\n");
+    }
+
     /** Runs a command in this JVM. */
     public static CommandResult of(byte[] input, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

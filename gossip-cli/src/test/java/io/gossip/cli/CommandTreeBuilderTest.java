@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +64,7 @@ final class CommandTreeBuilderTest {
 
     @ParameterizedTest
     @CsvSource({"mem, members", "members --tim, --timeout", "simulate --det, --detection-study", "help dem, demo"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
     void shellsCompleteCommandsAndOptions(String typed, String completed, @TempDir Path directory)
             throws IOException, InterruptedException {
         Path script = Files.writeString(

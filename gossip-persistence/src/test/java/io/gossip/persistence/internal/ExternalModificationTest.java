@@ -19,14 +19,19 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Modifies the directory while a member uses it, and checks that later acknowledged writes survive a restart. */
 class ExternalModificationTest {
+    private static final String NO_FILE_KEYS = "Java has no file keys there";
+
     @TempDir
     Path parent;
 
@@ -106,9 +111,31 @@ class ExternalModificationTest {
         store.append(List.of(set("before")));
     }
 
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"MOVE", "EMPTY", "TRUNCATE", "APPEND_TEXT"})
     void rewritesExternallyModifiedLog(Modification modification) throws IOException {
+        assertRewritesAfter(modification);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DELETE", "DELETE_WITH_THE_LOCK", "SAVE_WITHOUT_THE_LAST_LINE", "RESTORE_A_BACKUP"})
+    void rewritesDeletedOrReplacedLog(Modification modification) throws IOException {
+        assertRewritesAfter(modification);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DELETE_WITH_THE_DIRECTORY", "MOVE_WITH_THE_DIRECTORY", "CHANGE_ONE_BYTE"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_FILE_KEYS)
+    void rewritesLogThatLostItsDirectoryOrKeptItsSize(Modification modification) throws IOException {
+        assertRewritesAfter(modification);
+    }
+
+    private void assertRewritesAfter(Modification modification) throws IOException {
         modify(directory, modification);
 
         store.append(List.of(set("after")));
@@ -127,6 +154,7 @@ class ExternalModificationTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_FILE_KEYS)
     void rejectsReplacedDirectory() throws IOException {
         Path own = Files.move(directory, parent.resolve("own"));
         Files.createDirectory(directory); // as after an unmount
@@ -145,6 +173,7 @@ class ExternalModificationTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_FILE_KEYS)
     void locksAgainAfterLockFileWasDeleted() throws Exception {
         Files.delete(directory.resolve("lock"));
 
@@ -155,6 +184,7 @@ class ExternalModificationTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_FILE_KEYS)
     void keepsAnotherMembersLogAfterLockFileWasDeleted() throws Exception {
         Files.delete(directory.resolve("lock"));
         assertThat(StoreOpenerProcess.open(directory)).contains("opened");

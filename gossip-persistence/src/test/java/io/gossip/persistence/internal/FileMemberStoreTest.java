@@ -27,6 +27,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,6 +38,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FileMemberStoreTest {
     @TempDir
     Path parent;
+
+    private final List<FileMemberStore> stores = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        stores.forEach(FileMemberStore::close);
+    }
 
     @Test
     void writesHumanReadableText() throws IOException {
@@ -339,7 +347,9 @@ class FileMemberStoreTest {
     }
 
     private FileMemberStore store() {
-        return new FileMemberStore(directory());
+        FileMemberStore store = new FileMemberStore(directory());
+        stores.add(store);
+        return store;
     }
 
     private Path directory() {
