@@ -47,6 +47,63 @@ jobs:
           echo "value=$seed" >>"$GITHUB_OUTPUT"
           echo "Random seed: $seed" | tee -a "$GITHUB_STEP_SUMMARY"
 
+  # The README's commands on real machines.
+  platform:
+    name: ${{ matrix.runner }}
+    permissions:
+      contents: read
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [windows-2025, macos-15, ubuntu-24.04-arm]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+
+      - name: Run the demo
+        timeout-minutes: 15
+        run: |
+          if [[ $RUNNER_OS == Windows ]]; then
+            mvn -B -ntp -pl gossip-cli -am -DskipTests package
+            java -jar gossip-cli/target/gossip.jar demo &
+          else
+            ./gossip demo &
+          fi
+          demo=$!
+          trap 'kill "$demo"' EXIT
+          until curl -fs -X PUT -H 'Content-Type: text/plain' -d blue http://127.0.0.1:10001/api/v1/keys/color &&
+            curl -fs http://127.0.0.1:10005/ | grep -o '"color":{"value":"blue"'; do
+            kill -0 "$demo"
+            sleep 1
+          done
+
+      - name: Run the fast tests
+        run: mvn -B -ntp --fail-at-end verify
+
+      - name: Kill the members of a durable group
+        run: |
+          mvn -B -ntp -pl gossip-cluster-manager -am test -Dtest=DurableGroupIT -Dsurefire.failIfNoSpecifiedTests=false
+          ls gossip-cluster-manager/target/surefire-reports/TEST-*.DurableGroupIT.xml
+
+      - name: Upload the reports
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: ${{ matrix.runner }}-${{ github.run_attempt }}
+          retention-days: 30
+          path: |
+            **/target/*-reports/
+            gossip-cluster-manager/target/consistent/
+
   test:
     name: ${{ matrix.name }}
     needs: seed
@@ -287,6 +344,9 @@ jobs:
           - name: spring-boot
             command: .ci/platforms spring-boot
             minutes: 30
+          - name: wine
+            command: .ci/windows
+            minutes: 90
           - name: readme
             command: .ci/readme
             minutes: 30
@@ -320,6 +380,14 @@ jobs:
         timeout-minutes: 5
         run: |
           sudo apt-get -qq -y install --no-install-recommends podman runc netavark aardvark-dns iptables debootstrap debian-archive-keyring bubblewrap
+          "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
+          echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
+
+      - name: Install Wine, and micromamba, with which .ci/windows installs the JDK
+        if: matrix.name == 'wine'
+        timeout-minutes: 10
+        run: |
+          sudo apt-get -qq -y install --no-install-recommends wine wine64
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
 
@@ -384,3 +452,4 @@ jobs:
             gossip-cluster-manager/target/sessions/
             target/planted/*/*.log
             target/rollouts/
+            target/windows/*.log
