@@ -155,6 +155,11 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     }
 
     @Override
+    public int refusalDelayMillis() {
+        return 0;
+    }
+
+    @Override
     public PortProbe probeUdp(InetSocketAddress target) {
         try {
             UdpSocket socket = new UdpSocket(machine, new InetSocketAddress(machine.address(), 0), () -> {});

@@ -95,6 +95,9 @@ public interface Environment {
     /** {@return the addresses and routes of the machine} Their methods may block, so they are called on a worker. */
     HostRoutingTable routes();
 
+    /** {@return for how long this machine repeats a TCP connection attempt that was refused, before it reports the refusal} */
+    int refusalDelayMillis();
+
     /** Sends a {@link PortProbeDatagram} from a connected socket. Never blocks. The caller must finish the probe. */
     PortProbe probeUdp(InetSocketAddress target);
 

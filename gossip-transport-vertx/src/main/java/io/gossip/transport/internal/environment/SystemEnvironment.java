@@ -92,6 +92,12 @@ final class SystemEnvironment implements Environment {
         return new SystemRoutingTable();
     }
 
+    /** Windows tries four more times, 500 ms apart. The JDK turns that off only for the loopback. */
+    @Override
+    public int refusalDelayMillis() {
+        return System.getProperty("os.name", "").startsWith("Windows") ? 2_000 : 0;
+    }
+
     @Override
     public PortProbe probeUdp(InetSocketAddress target) {
         return UdpPortProbe.start(target);

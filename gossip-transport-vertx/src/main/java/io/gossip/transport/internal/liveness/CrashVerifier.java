@@ -146,7 +146,7 @@ final class CrashVerifier {
             tries++;
             connectNanos = nanoTime.getAsLong();
             connection = network.connect(address, PeerIdentityFrame.Purpose.IDENTIFY, this);
-            timer = timers.setTimer(CONNECT_MILLIS, this::end);
+            timer = timers.setTimer(CONNECT_MILLIS + network.refusalDelayMillis(), this::end);
         }
 
         @Override
@@ -167,7 +167,7 @@ final class CrashVerifier {
             timer.cancel();
             switch (how) {
                 case REFUSED -> {
-                    long refusedMillis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - connectNanos);
+                    long refusedMillis = roundTripMillis();
                     if (witnessed) { // otherwise the first witness has already waited
                         probe = network.probe(member.gossipAddress());
                     }
@@ -176,6 +176,12 @@ final class CrashVerifier {
                 case CLOSED -> retry();
                 case FAILED, RELEASED -> end();
             }
+        }
+
+        /** Leaves out the time for which the operating system has held the refusal back, if it has. */
+        private long roundTripMillis() {
+            long millis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - connectNanos);
+            return millis < network.refusalDelayMillis() ? millis : millis - network.refusalDelayMillis();
         }
 
         private void retry() {

@@ -231,6 +231,11 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
     }
 
     @Override
+    public int refusalDelayMillis() {
+        return environment.refusalDelayMillis();
+    }
+
+    @Override
     public Environment.PortProbe probe(GossipAddress target) {
         return environment.probeUdp(socketAddress(target));
     }
@@ -267,7 +272,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
 
     private NettyPeerPortConnection open(
             NettyPeerPortConnection connection, GossipAddress target, PeerIdentityFrame.Purpose purpose) {
-        ChannelFuture attempt = client(timeouts.millis(target))
+        ChannelFuture attempt = client(timeouts.millis(target) + refusalDelayMillis())
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .handler(connection.initializer(security))
                 .connect(socketAddress(target));

@@ -64,6 +64,7 @@ final class LivenessFixture
     private final Map<Long, Due> timers = new TreeMap<>();
     boolean isUdpPortClosed = true;
     int openProbes;
+    int refusalDelayMillis;
     private long lastTimer;
     private long nowMillis;
     private final MemberTable members = new MemberTable(self, id -> false, 0);
@@ -184,6 +185,11 @@ final class LivenessFixture
     @Override
     public long gossipIntervalMillis() {
         return 1_000;
+    }
+
+    @Override
+    public int refusalDelayMillis() {
+        return refusalDelayMillis;
     }
 
     @Override

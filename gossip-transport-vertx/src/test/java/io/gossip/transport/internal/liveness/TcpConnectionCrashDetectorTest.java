@@ -10,6 +10,8 @@ import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which events on liveness connections count as a crash, and which do not. */
 class TcpConnectionCrashDetectorTest {
@@ -122,8 +124,27 @@ class TcpConnectionCrashDetectorTest {
         assertThat(fixture.gone).containsExactly(p);
     }
 
-    @Test
-    void aFrozenProcessIsNotCalledDead() {
+    @ParameterizedTest
+    @ValueSource(ints = {90, 2_090})
+    void waitsForTheLateRefusalOfWindowsWithoutTakingItForDistance(int refusedAfterMillis) {
+        fixture.refusalDelayMillis = 2_000;
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
+        LivenessFixture.Attempt check = fixture.last();
+        fixture.advance(refusedAfterMillis);
+        assertThat(check.end().closed).isFalse();
+        check.listener().ended(PeerPortConnectionHandle.End.REFUSED);
+
+        fixture.advance(269);
+        assertThat(fixture.gone).isEmpty();
+        fixture.advance(1);
+        assertThat(fixture.gone).containsExactly(p);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2_000})
+    void aFrozenProcessIsNotCalledDead(int refusalDelayMillis) {
+        fixture.refusalDelayMillis = refusalDelayMillis;
         fixture.joins("p");
         fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
 
