@@ -104,7 +104,7 @@ final class DemoCluster {
         lines.add("Open the dashboard:");
         lines.add("  " + first.url("/dashboard"));
         lines.add("Change the service of the first member:");
-        lines.add("  curl '" + first.url("/update_service?service_type=searcher&shard=7&host=127.0.0.1:8080") + "'");
+        lines.add("  curl \"" + first.url("/update_service?service_type=searcher&shard=7&host=127.0.0.1:8080") + "\"");
         lines.add("Stop with Ctrl-C.");
         return lines;
     }
