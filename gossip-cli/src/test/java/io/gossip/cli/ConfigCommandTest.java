@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.cli.config.ProgramOptionTable;
+import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ final class ConfigCommandTest {
         assertThat(settings)
                 .filteredOn(one -> one.path("key").asText().equals("fanout"))
                 .singleElement()
-                .hasToString("{\"key\":\"fanout\",\"value\":\"5\",\"source\":\"file\",\"where\":\"" + file + ":1\"}");
+                .hasToString("{\"key\":\"fanout\",\"value\":\"5\",\"source\":\"file\",\"where\":"
+                        + Json.encode(file + ":1") + "}");
     }
 
     @Test
@@ -87,8 +89,8 @@ final class ConfigCommandTest {
                 .isEqualTo(new CommandResult(
                         1,
                         "",
-                        "gossip: cannot read the configuration file " + directory
-                                + "/none.yaml: no such file. Check the path and the file's permissions\n"));
+                        "gossip: cannot read the configuration file " + directory.resolve("none.yaml")
+                                + ": no such file. Check the path and the file's permissions\n"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNodeOptions;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,7 +122,27 @@ final class ValidatedNodeConfigTest {
         Files.writeString(file, text);
 
         assertThatThrownBy(() -> load(Map.of()))
-                .hasMessageStartingWith(error.replace("FILE", file.toString()).replace("DIR", directory.toString()));
+                .hasMessageStartingWith(
+                        error.replace("FILE", file.toString()).replace("DIR/", directory + File.separator));
+    }
+
+    @Test
+    void namesTheLineOfAPathThatTheFileSystemRejects() throws IOException {
+        Files.writeString(file, "data-dir: \"a\\0b\"");
+
+        assertThatThrownBy(() -> load(Map.of())).hasMessageStartingWith(file + ":1: data-dir: must be");
+    }
+
+    @Test
+    @EnabledOnOs(OS.WINDOWS)
+    void onlyWarnsOfATildeIfThatDirectoryExists() throws IOException {
+        Files.writeString(file, "data-dir: ~/gossip");
+        Files.createDirectories(directory.resolve("~/gossip"));
+
+        assertThat(load(Map.of()).configuration().warnings())
+                .singleElement()
+                .asString()
+                .startsWith(file + ":1: data-dir: ~ is not expanded");
     }
 
     @ParameterizedTest
@@ -128,7 +151,7 @@ final class ValidatedNodeConfigTest {
                 GOSSIP_FANOUT          | 99          | GOSSIP_FANOUT in the environment: must be between 1 and 64
                 GOSSIP_SEED            | a:1,b       | GOSSIP_SEED in the environment: must be HOST:PORT
                 GOSSIP_PROTOCOL        | v7          | GOSSIP_PROTOCOL in the environment: expected v0, v1, auto or v2, got 'v7'
-                GOSSIP_READ_TOKEN_FILE | /no/such    | GOSSIP_READ_TOKEN_FILE in the environment: cannot read /no/such: no such
+                GOSSIP_READ_TOKEN_FILE | no-such     | GOSSIP_READ_TOKEN_FILE in the environment: cannot read no-such: no such
                 GOSSIP_HEALTH_NEEDS_TOKEN | perhaps  | GOSSIP_HEALTH_NEEDS_TOKEN in the environment: expected true or false
                 """)
     void namesTheVariableOfAnInvalidValue(String variable, String value, String error) {
@@ -221,8 +244,7 @@ final class ValidatedNodeConfigTest {
                 ConfigException.class, () -> load(Map.of("GOSSIP_PHI_THRESHOLD", "0"), "--dead-node-grace-period=0s"));
 
         assertThat(rejected.errors())
-                .extracting(
-                        problem -> problem.replaceFirst("^" + file + ":", "").replaceFirst("[:,] .*", ""))
+                .extracting(problem -> problem.replace(file + ":", "").replaceFirst("[:,] .*", ""))
                 .containsExactlyInAnyOrder(
                         "1",
                         "2",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.security.MutualTlsConnectionSecurity;
 import io.gossip.transport.internal.security.SecretDerivedTlsCredentials;
@@ -24,13 +25,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -116,9 +118,10 @@ class PeerPortConnectionManagerTest {
                 assertThat(port.probe(target).finish()).isFalse();
             }
 
-            assertThat(IntStream.range(0, 1_000)
-                            .anyMatch(attempt -> port.probe(target).finish()))
-                    .isTrue();
+            // Only Linux responds during the send, so each probe stays open until the next poll.
+            var probe = new AtomicReference<>(port.probe(target));
+            Waiting.until(() -> probe.getAndSet(port.probe(target)).finish(), () -> target);
+            Objects.requireNonNull(probe.get()).finish();
         }
 
         @Test
