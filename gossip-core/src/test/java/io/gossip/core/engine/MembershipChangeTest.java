@@ -167,6 +167,7 @@ final class MembershipChangeTest {
 
         for (int peer = 0; peer < 6; peer++) {
             relay(observer, leaver.identity(), observer.engine.heartbeat(leaver.identity()) + 1);
+            cluster.run(Duration.ofMillis(300));
         }
         cluster.run(Duration.ofSeconds(2));
 
@@ -189,7 +190,7 @@ final class MembershipChangeTest {
         // It runs on. This is the worst forgery, one that the victim never overwrites, so only its heartbeats can help.
         victim.handle(new Input.LeaveRequested());
         cluster.runUntil(() -> observer.events.contains(new ClusterEvent.MemberLeft(victim.identity())), LIMIT);
-        cluster.run(Duration.ofSeconds(12));
+        cluster.run(Duration.ofSeconds(13));
 
         assertThat(observer.live()).contains("n2");
     }

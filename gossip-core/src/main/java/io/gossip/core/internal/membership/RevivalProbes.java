@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RevivalProbes {
     private static final int ROUNDS_OF_RISES = 3;
+    /** Hundreds of peers hold many different last heartbeats, and a new member can meet a few in ascending order. */
+    private static final int RISES_AGAINST_LEAVE = 10;
 
     /** When more members return at once, the others are believed, so that a large cluster heals without a storm of probes. */
     private static final int MAX_PER_ROUND = 16;
 
-    /** A series of relayed increases. */
-    record Doubt(long firstNanos, long lastNanos, int rises) {}
+    /** A series of relayed increases, and the unsigned heartbeat after the last one. */
+    record Doubt(long firstNanos, long lastNanos, int rises, long heartbeat) {}
 
     private final MemberLifecycleRegistry members;
     private final List<GossipAddress> due = new ArrayList<>();
@@ -43,7 +45,7 @@ public final class RevivalProbes {
             return;
         }
         long spanNanos = ROUNDS_OF_RISES * members.config().gossipInterval().toNanos();
-        Doubt doubt = extend(former, nowNanos);
+        Doubt doubt = extend(former, member, nowNanos);
         boolean keepsRising = doubt.rises() > ROUNDS_OF_RISES && nowNanos - doubt.firstNanos() >= spanNanos;
         boolean mayProbe = probesInRound < MAX_PER_ROUND;
         if (!keepsRising && (mayProbe || former != null)) {
@@ -61,14 +63,11 @@ public final class RevivalProbes {
      */
     public boolean disprovesLeave(TrackedMember member, boolean isDirect, long nowNanos) {
         Doubt former = member.doubt;
-        if (!isDirect
-                && former != null
-                && nowNanos - former.lastNanos()
-                        < members.config().gossipInterval().toNanos()) {
+        if (!isDirect && former != null && !advances(former, member, nowNanos)) {
             return false;
         }
-        Doubt doubt = extend(former, nowNanos);
-        if (isDirect || doubt.rises() > ROUNDS_OF_RISES) {
+        Doubt doubt = extend(former, member, nowNanos);
+        if (isDirect || doubt.rises() >= RISES_AGAINST_LEAVE) {
             member.doubt = null;
             return true;
         }
@@ -79,11 +78,20 @@ public final class RevivalProbes {
         return false;
     }
 
-    private Doubt extend(@Nullable Doubt former, long nowNanos) {
+    /** The accepted heartbeat can fall and rise again, so only a new maximum counts, until the series has expired. */
+    private boolean advances(Doubt series, TrackedMember member, long nowNanos) {
+        long gapNanos = nowNanos - series.lastNanos();
+        boolean isGreater = Long.compareUnsigned(members.heartbeats.accepted(member.slot()), series.heartbeat()) > 0;
+        return gapNanos > members.config().detector().maxInterval().toNanos()
+                || (isGreater && gapNanos >= members.config().gossipInterval().toNanos());
+    }
+
+    private Doubt extend(@Nullable Doubt former, TrackedMember member, long nowNanos) {
+        long heartbeat = members.heartbeats.accepted(member.slot());
         long maxGapNanos = members.config().detector().maxInterval().toNanos();
         return former != null && nowNanos - former.lastNanos() <= maxGapNanos
-                ? new Doubt(former.firstNanos(), nowNanos, former.rises() + 1)
-                : new Doubt(nowNanos, nowNanos, 1);
+                ? new Doubt(former.firstNanos(), nowNanos, former.rises() + 1, heartbeat)
+                : new Doubt(nowNanos, nowNanos, 1, heartbeat);
     }
 
     private boolean canProbe(TrackedMember member) {
