@@ -215,6 +215,11 @@ jobs:
           - name: large-clusters
             command: mvn -Psimulation -pl gossip-simulator -am verify -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 120
+          - name: mixed-rollout
+            command: >-
+              .ci/baseline 0.6.0 && mvn -Pinterop -pl testing/interop -am test -Dtest=MixedRolloutTest
+              -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.release=$PWD/target/baseline/gossip-0.6.0.jar
+            minutes: 30
           - name: malformed-datagrams
             command: >-
               mvn -pl gossip-core -am test -Dtest=MutationStormTest -Dsurefire.failIfNoSpecifiedTests=false
