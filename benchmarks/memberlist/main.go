@@ -193,6 +193,10 @@ func main() {
 		runMember(flag.Arg(1), flag.Arg(2))
 		return
 	}
+	if flag.Arg(0) == "rollout" {
+		runRollout()
+		return
+	}
 	began, cpuBefore := time.Now(), cpuSeconds()
 	members := make([]*member, *size)
 	for i := range members {

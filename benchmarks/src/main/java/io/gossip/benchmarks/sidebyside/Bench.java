@@ -33,6 +33,8 @@ public final class Bench {
               burst    --n members with default options. Prints READY. For each byte of standard input, each member writes
                        ten times a second for --seconds.
                        --n 100 --base 20000 --seconds 4
+              rollout  --n members with default options are all replaced within --seconds, after a rollout that warms the JVM up.
+                       --n 100 --base 20000 --seconds 60 --settle 15
               sockets  --n sockets without an engine. With an --interval, each sends requests to three others.
                        --n 100 --base 20000 --interval 0 --bytes 200 --settle 3 --seconds 15
               seal     --n idle members that alternate between plaintext and encryption: the median CPU ratio of eight phases.
@@ -64,6 +66,7 @@ public final class Bench {
             Set.of("n", "base", "warm-up", "settle", "age", "loss-seconds", "burst-seconds");
     private static final Set<String> MEMBER = Set.of("number", "base", "life-line");
     private static final Set<String> BURST = Set.of("n", "base");
+    private static final Set<String> ROLLOUT = Set.of("n", "base", "settle");
     private static final Set<String> SOCKETS = Set.of("n", "base", "interval", "bytes", "settle");
     private static final Set<String> SEAL = Set.of("n", "base", "interval");
     private static final Set<String> BULK = Set.of("keys", "value-len", "interval", "base", "timeout", "warm-up");
@@ -104,6 +107,7 @@ public final class Bench {
             case "news" -> new PropagationRun(options(args, NEWS)).run();
             case "member" -> VictimProcess.run(options(args, MEMBER));
             case "burst" -> BurstRun.run(options(args, BURST));
+            case "rollout" -> new RolloutRun(options(args, ROLLOUT)).run();
             case "sockets" -> SocketsRun.run(options(args, SOCKETS));
             case "seal" -> EncryptionRun.run(options(args, SEAL));
             case "bulk" -> CatchUpRun.run(options(args, BULK));

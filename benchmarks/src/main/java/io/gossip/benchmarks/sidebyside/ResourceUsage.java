@@ -20,6 +20,12 @@ final class ResourceUsage {
         return system.getProcessCpuTime() / NANOS_PER_SECOND;
     }
 
+    /** Returns the bytes that have crossed the loopback of this network namespace, with their headers. */
+    static long loopbackBytes() throws IOException {
+        String counters = Files.readString(Path.of("/proc/net/dev")).split(" lo:", -1)[1];
+        return Long.parseLong(counters.strip().split(" ", -1)[0]);
+    }
+
     static long residentMebibytes() throws IOException {
         String[] fields = Files.readString(Path.of("/proc/self/statm")).split(" ", -1);
         return (Long.parseLong(fields[1]) * PAGE_BYTES) >> 20;
