@@ -35,8 +35,7 @@ final class ClosedPipeDetector {
 
     /** {@return whether a write failed because the reader has closed} */
     static boolean isReaderClosed(IOException failure) {
-        // Polling reports nothing on macOS, and fails on Windows. The message alone is not enough, because it may be
-        // translated.
+        // Polling reports nothing on macOS, and fails on Windows. The message alone may be translated.
         if (String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains("pipe")) {
             return true;
         }

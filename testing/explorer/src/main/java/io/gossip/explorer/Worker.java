@@ -39,8 +39,7 @@ final class Worker implements AutoCloseable {
                     "-Xmn256m",
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=" + (isShortLived ? 1 : 4),
-                    "-XX:-OmitStackTraceInFastThrow", // else the text of an exception would depend on the JIT
-                    // compiler
+                    "-XX:-OmitStackTraceInFastThrow", // keeps the texts of exceptions repeatable
                     "-Dslf4j.internal.verbosity=ERROR",
                     "-cp",
                     System.getProperty("java.class.path"),

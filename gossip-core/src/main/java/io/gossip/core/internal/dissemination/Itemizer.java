@@ -58,8 +58,8 @@ final class Itemizer {
         if (sender != null && hasAnnounced(sender)) {
             return readsItems(sender.node);
         }
-        // A SYN does not name its sender, which may have just joined. One that knows few members needs their names
-        // anyway.
+        // A SYN does not name its sender, which may have just joined.
+        // One that knows few members needs their names anyway.
         return 2 * syn.briefMembers() > ordered.size() && doAllReadItems();
     }
 
