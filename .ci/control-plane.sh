@@ -170,6 +170,7 @@ test_notes() {
   expect_notes '*neither encrypted*hostNetwork bypasses*' hostNetwork=true
   expect_notes '*/members' networkPolicy.enabled=false,gossipSecret=s,tokenSecret=t
   expect_notes '*/members' 'networkPolicy.enabled=false,env.GOSSIP_SECRET_FILE=/s,extraArgs={--write-token-file=/t}'
+  expect_notes '*get secret t *Authorization: Bearer*' tokenSecret=t
   expect_notes '*accept unencrypted*' networkPolicy.enabled=false,gossipSecret=s,env.GOSSIP_PLAIN=accept
 }
 
