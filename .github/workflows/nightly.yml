@@ -104,6 +104,41 @@ jobs:
             **/target/*-reports/
             gossip-cluster-manager/target/consistent/
 
+  kubernetes:
+    name: kubernetes on kind
+    runs-on: ubuntu-24.04 # It has Docker, kind, kubectl and Helm.
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+
+      - name: Build the images, and load them into a cluster
+        run: |
+          version=$(sed -n 's/.*name: gossip,.*newTag: \(.*\)}/\1/p' deploy/shop/kustomization.yaml)
+          .ci/outside example "$RUNNER_TEMP/outside" launcher
+          docker build -f deploy/shop/Dockerfile -t registry.example/shop:1 -t registry.example/shop:2 "$RUNNER_TEMP/outside/launcher"
+          docker build -t "registry.example/gossip:$version" .
+          kind create cluster --kubeconfig "$RUNNER_TEMP/kubeconfig" --wait 5m
+          for image in shop:1 shop:2 "gossip:$version"; do kind load docker-image "registry.example/$image"; done
+
+      - name: Test
+        run: SHOP_JAR="$RUNNER_TEMP/outside/launcher/target/shop.jar" .ci/kubernetes --kubeconfig "$RUNNER_TEMP/kubeconfig"
+
+      - name: Upload the logs
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: kubernetes-${{ github.run_attempt }}
+          retention-days: 30
+          path: target/kubernetes/
+
   test:
     name: ${{ matrix.name }}
     needs: seed

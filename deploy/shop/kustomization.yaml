@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [data-members.yaml, lite-members.yaml, services.yaml, disruption.yaml, network.yaml, backup.yaml]
+resources: [data-members.yaml, lite-members.yaml, services.yaml, disruption.yaml, network.yaml, backup.yaml, restore.yaml]
 configMapGenerator:
   - {name: shop-settings, envs: [settings.env]}  # a change starts a rolling update
 images:

@@ -4,6 +4,8 @@ kind: Deployment
 metadata: {name: shop-lite}
 spec:
   replicas: 2  # scale freely
+  strategy:
+    rollingUpdate: {maxUnavailable: 0}  # an old worker stops only when a new one is ready
   selector:
     matchLabels: {app: shop, role: lite}
   template:
@@ -25,13 +27,15 @@ spec:
           env:
             - {name: GOSSIP_NODE_ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: GOSSIP_LITE_MEMBER, value: "true"}
+            - {name: HTTP_HOST, value: 0.0.0.0}  # only for the startup probe
+            - {name: HTTP_PORT, value: "8080"}
           ports:
+            - {name: http, containerPort: 8080}
             - {name: admin, containerPort: 7380}
-          startupProbe:
-            httpGet: {path: /health/live, port: admin}
+          startupProbe:  # waits for the verticles, which /health/ready does not
+            tcpSocket: {port: http}
             periodSeconds: 2
-            timeoutSeconds: 3
-            failureThreshold: 150
+            failureThreshold: 300
           readinessProbe:
             httpGet: {path: /health/ready, port: admin}
             periodSeconds: 2

@@ -6,29 +6,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Readers copy the page's manifests, and .ci/containers runs the files, so the two must agree in every space. */
+/** Keeps the pages, the shop's files and .ci/kubernetes together, because only the nightly run has a cluster. */
 class ProductionPageTest {
-    private static final Pattern QUOTATION =
-            Pattern.compile("(?ms)^<!-- example:\\.\\./deploy/shop/(\\S+) -->\\n```\\w+\\n(.*?)^```$");
+    private static final Pattern MARKED_BLOCK = Pattern.compile("<!-- kubernetes:(\\S+) -->\\R *```");
+    private static final Pattern USE_OF_A_BLOCK = Pattern.compile("(?m)^[^#\\n]*\\b(?:must|page) ([a-z-]+)");
 
     @Test
-    void quotesEachFileOfTheShopWhole() throws IOException {
-        Map<String, String> quoted = QUOTATION
-                .matcher(SourceTree.read(SourceTree.path("docs/operations/production.md")))
-                .results()
-                .collect(Collectors.toMap(block -> block.group(1), block -> block.group(2)));
+    void quotesOrLinksEachFileOfTheShop() throws IOException {
+        String page = SourceTree.read(SourceTree.path("docs/operations/production.md"));
 
         try (Stream<Path> files = Files.list(SourceTree.path("deploy/shop"))) {
-            assertThat(files.filter(file -> !file.endsWith("kustomization.yaml")))
-                    .hasSameSizeAs(quoted.keySet())
-                    .allSatisfy(file -> assertThat(quoted.get(file.getFileName().toString()))
-                            .isEqualTo(SourceTree.read(file).replaceFirst("# SPDX.*\n", "")));
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(page).contains("deploy/shop/" + file.getFileName()));
         }
+    }
+
+    @Test
+    void theKubernetesTestRunsExactlyTheMarkedBlocks() throws IOException {
+        List<String> used =
+                names(USE_OF_A_BLOCK, SourceTree.path(".ci/kubernetes")).toList();
+
+        try (Stream<Path> pages = Files.list(SourceTree.path("docs/operations"))) {
+            assertThat(pages.flatMap(page -> names(MARKED_BLOCK, page)))
+                    .isNotEmpty()
+                    .doesNotHaveDuplicates()
+                    .hasSameElementsAs(used);
+        }
+    }
+
+    private static Stream<String> names(Pattern pattern, Path file) {
+        return pattern.matcher(SourceTree.read(file)).results().map(found -> found.group(1));
     }
 }

@@ -9,9 +9,13 @@ import io.vertx.core.shareddata.Counter;
 /**
  * The singleton. It numbers the orders with a shared counter, so the next instance continues where this one stops.
  * Start each member with a {@code GOSSIP_CONSISTENT_DATA_DIR} of its own, or the numbers begin again when all have stopped.
+ *
+ * <p>Restoring a backup sets the counter back. {@code SHOP_PAUSED=true} stops the orders meanwhile, and {@code SHOP_LAST_ORDER} is the
+ * highest number that was used before.
  */
 class Customers extends VerticleBase {
     private final KeyedBus orders;
+    private final long lastOrder = Long.parseLong(System.getenv().getOrDefault("SHOP_LAST_ORDER", "0"));
 
     Customers(KeyedBus orders) {
         this.orders = orders;
@@ -19,13 +23,24 @@ class Customers extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        if (Boolean.parseBoolean(System.getenv("SHOP_PAUSED"))) {
+            System.out.println("orders are paused");
+            return Future.succeededFuture();
+        }
         return vertx.sharedData()
                 .getCounter("order-number")
                 .onSuccess(numbers -> vertx.setPeriodic(500, timer -> placeOrder(numbers)));
     }
 
+    private Future<Long> nextNumber(Counter numbers) {
+        return numbers.incrementAndGet()
+                .compose(number -> number > lastOrder
+                        ? Future.succeededFuture(number)
+                        : numbers.addAndGet(lastOrder + 1 - number));
+    }
+
     private void placeOrder(Counter numbers) {
-        numbers.incrementAndGet()
+        nextNumber(numbers)
                 .compose(number -> orders.request("customer-" + number % 100, number))
                 .onSuccess(reply -> System.out.println("placed order " + reply.body()))
                 .onFailure(failure -> System.err.println("an order failed: " + failure.getMessage()));

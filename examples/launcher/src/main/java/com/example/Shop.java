@@ -13,11 +13,11 @@ public class Shop extends VerticleBase {
     @Override
     public Future<?> start() {
         KeyedBus orders = KeyedBus.create(vertx, "orders");
-        return Future.all(
-                orders.consumer(this::ship).completion(),
-                vertx.deployVerticle(new Storefront()),
-                vertx.deployVerticle(
-                        new ClusterSingleton(ConsistentData.of(vertx), "customers", token -> new Customers(orders))));
+        ClusterSingleton customers =
+                new ClusterSingleton(ConsistentData.of(vertx), "customers", token -> new Customers(orders));
+        // The web port opens last, so that it tells a startup probe that everything is deployed.
+        return Future.all(orders.consumer(this::ship).completion(), vertx.deployVerticle(customers))
+                .compose(deployed -> vertx.deployVerticle(new Storefront()));
     }
 
     private void ship(Message<Long> order) {

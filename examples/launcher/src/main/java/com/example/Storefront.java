@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package com.example;
 
+import io.gossip.cluster.GossipClusterManager;
 import io.gossip.cluster.GossipSessionStore;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -16,8 +17,17 @@ class Storefront extends VerticleBase {
         if (port == null) {
             return Future.succeededFuture();
         }
-        SessionHandler sessions = SessionHandler.create(GossipSessionStore.create(vertx));
         Router router = Router.router(vertx);
+        // A lite member has no sessions, and listens only for its startup probe.
+        if (!GossipClusterManager.of(vertx).node().options().isLiteMember()) {
+            countVisits(router);
+        }
+        String host = Objects.requireNonNullElse(System.getenv("HTTP_HOST"), "127.0.0.1");
+        return vertx.createHttpServer().requestHandler(router).listen(Integer.parseInt(port), host);
+    }
+
+    private void countVisits(Router router) {
+        SessionHandler sessions = SessionHandler.create(GossipSessionStore.create(vertx));
         router.get("/").handler(sessions).handler(context -> {
             int visits = Objects.requireNonNullElse(context.session().<Integer>get("visits"), 0) + 1;
             context.session().put("visits", visits);
@@ -25,7 +35,5 @@ class Storefront extends VerticleBase {
                     .onSuccess(stored -> context.end("visit " + visits + "\n"))
                     .onFailure(context::fail);
         });
-        String host = Objects.requireNonNullElse(System.getenv("HTTP_HOST"), "127.0.0.1");
-        return vertx.createHttpServer().requestHandler(router).listen(Integer.parseInt(port), host);
     }
 }
