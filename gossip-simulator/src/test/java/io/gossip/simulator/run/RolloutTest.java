@@ -95,7 +95,7 @@ class RolloutTest {
     @ParameterizedTest
     @Tag("simulation")
     @Tag("long")
-    @ValueSource(strings = {"regions 1,4-35 | 2,36-67 latency 50ms", "fanout 1"})
+    @ValueSource(strings = {"regions 1-33 | 34-66 latency 50ms", "fanout 1"})
     void slowerSpreadingKeepsEventsExact(String setting) {
         replace(100, 100, 60, EXACT, setting);
     }
