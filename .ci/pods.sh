@@ -133,17 +133,23 @@ await_visits() { await_lines 20 visitors ' ok$'; }
 
 await_orders() { await_lines 4 shop 'placed order'; }
 
-# Runs an operation on the shop that nobody may notice. An election is no outage.
+# An election is no outage. Nor is the view of the containers that the test has isolated, whose logs the file "isolated" names.
+outages() {
+  touch isolated
+  { grep -hE --exclude-from isolated 'has no quorum|may be lost' "$LOGS"/pods/shop* || true; } | sed '/an election can take that long/d' | sort
+}
+
+# Runs an operation on the shop that nobody may notice.
 unnoticed() { # COMMAND...
-  local outage='has no quorum|may be lost' from
+  local from
   from=$(wc -l <"$LOGS/pods.txt")
-  lines shop "$outage" | sort >earlier
+  outages >earlier
   "$@"
   settle
   await_visits
   await_orders
   {
-    lines shop "$outage" | sort | comm -23 - earlier | sed '/an election can take that long/d'
+    outages | comm -23 - earlier
     (($(fewest_ready data "$from") >= 2)) || echo "fewer than two data members were ready after line $from of pods.txt"
     (($(fewest_ready lite "$from") >= 1)) || echo "no worker was ready after line $from of pods.txt"
   } | record_harm
