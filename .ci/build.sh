@@ -10,7 +10,7 @@ readonly CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/gossip-ci
 # The installers of Rust and Go put them where a login shell finds them and a CI shell may not.
 export PATH=$PATH:$HOME/.cargo/bin:/usr/local/go/bin
 
-# In a virtual machine, huge pages save much of the CPU time of a JVM that compiles or simulates. The profile ci-jvm passes the option to the
+# In a virtual machine, huge pages shorten a compilation. The profile ci-jvm passes the option to the
 # tests. A JVM warns if the kernel has none.
 if grep -qsE '\[(always|madvise)]' /sys/kernel/mm/transparent_hugepage/enabled; then
   export CI_JVM_OPTION=-XX:+UseTransparentHugePages
