@@ -97,6 +97,40 @@ class WrongSecretTest {
         });
     }
 
+    /** Nobody tells the unlisted member of its wrong secret, so it becomes ready. */
+    @Test
+    void aMemberThatIsNoSeedNodeReleasesNobodyByServingOrCrashing() {
+        run(cluster -> {
+            Member old = cluster.start("a");
+            cluster.awaitReady(List.of(old, cluster.startLite("a")));
+            List<Member> held = cluster.startAll("b");
+            cluster.assertHeldAfter(15, held);
+
+            Member unlisted = cluster.newHost().start(cluster.options("b"));
+            cluster.awaitReady(List.of(unlisted));
+            cluster.assertHeldAfter(70, held);
+            unlisted.kill();
+            cluster.assertHeldAfter(20, held);
+
+            write("b", "ab");
+            cluster.awaitReady(held);
+        });
+    }
+
+    @Test
+    void aServingSeedNodeReleasesAMemberAlthoughAnotherHasAWrongSecret() {
+        run(cluster -> {
+            cluster.awaitReady(cluster.startAll("a"));
+            List<Member> wrong = cluster.startAll("b");
+            List<Member> corrected = cluster.startAll("c");
+            cluster.assertHeldAfter(15, corrected);
+
+            write("c", "a");
+            cluster.awaitReady(corrected);
+            cluster.assertHeldAfter(5, wrong);
+        });
+    }
+
     @Test
     void aStaleSeedAddressInAnotherClusterOnlyCountsAsSilent() {
         run(cluster -> {

@@ -80,7 +80,14 @@ final class Hold {
         }
     }
 
-    record Facts(Others others, boolean hasEntries, boolean isRollCallOver, SeedSilence seeds, boolean isClosing) {}
+    /** What the member knows. {@code hasMetSeed} is whether it has ever seen a member serve at a seed address. */
+    record Facts(
+            Others others,
+            boolean hasMetSeed,
+            boolean hasEntries,
+            boolean isRollCallOver,
+            SeedSilence seeds,
+            boolean isClosing) {}
 
     private final StartHold level;
     private final Isolation isolation;
@@ -113,6 +120,11 @@ final class Hold {
 
     boolean isServing() {
         return state == State.SERVING || state == State.SERVING_IN_DOUBT;
+    }
+
+    /** {@return whether another secret holds the member} It must keep contacting its seed nodes, or that evidence expires. */
+    boolean awaitsSecret() {
+        return isolation == Isolation.AWAITS_SECRET && state == State.HELD_FOR_SEEDS && hasOtherSecret;
     }
 
     /** {@return whether {@code buildClustered()} waits} If it always did, a startup probe could kill every attempt. */
@@ -148,10 +160,24 @@ final class Hold {
         if (level == StartHold.OFF) {
             return release(State.SERVING, now);
         }
+        if (isolation == Isolation.AWAITS_SECRET && mayHaveWrongSecret(facts)) {
+            startMillis = now;
+            lastSignMillis = now;
+            lastSilenceMillis = now;
+            return awaitSeeds(facts.seeds);
+        }
         return switch (facts.others) {
             case NONE, CRASHED -> withoutOthers(facts, now);
             case SERVING, OVERDUE -> besideOthers(facts, now);
         };
+    }
+
+    /**
+     * Only a seed node confirms the secret, because nobody tells another member of a wrong one. A member that has seen the others
+     * serve and crash is not held, because it may have the last copy of their data.
+     */
+    private static boolean mayHaveWrongSecret(Facts facts) {
+        return facts.seeds.hasOtherSecret() && (facts.others == Others.NONE || !facts.hasMetSeed);
     }
 
     private Answer besideOthers(Facts facts, long now) {
@@ -176,13 +202,6 @@ final class Hold {
     }
 
     private Answer withoutOthers(Facts facts, long now) {
-        // A member that has seen the others serve and crash has their secret, and perhaps the last copy of their data.
-        if (isolation == Isolation.AWAITS_SECRET && facts.seeds.hasOtherSecret() && facts.others == Others.NONE) {
-            startMillis = now;
-            lastSignMillis = now;
-            lastSilenceMillis = now;
-            return awaitSeeds(facts.seeds);
-        }
         if (facts.seeds.cluster() == SeedSilence.Cluster.UNLIKELY) {
             return isSettling(now) ? await(state, reason) : release(State.SERVING, now);
         }
@@ -207,7 +226,8 @@ final class Hold {
 
     private Answer awaitSeeds(SeedSilence seeds) {
         hasOtherSecret = seeds.hasOtherSecret();
-        return await(State.HELD_FOR_SEEDS, "it reaches no member that serves, and " + seeds.text());
+        String missing = hasOtherSecret ? "seed node" : "member";
+        return await(State.HELD_FOR_SEEDS, "it reaches no " + missing + " that serves, and " + seeds.text());
     }
 
     private boolean isSettling(long now) {

@@ -56,6 +56,7 @@ final class HoldBarrier {
     private Future<Void> rollCall = Future.succeededFuture();
     private Runnable publishStatus = () -> {};
     private @Nullable Hold hold;
+    private boolean hasMetSeed;
 
     HoldBarrier(
             Context context,
@@ -106,7 +107,7 @@ final class HoldBarrier {
     private void poll() {
         node.withState(access -> {
                     if (!node.termination().isComplete() && step(access)) {
-                        if (level != StartHold.OFF && !isServing() && serving().isEmpty()) {
+                        if (level != StartHold.OFF && !isServing() && needsSeeds()) {
                             seeds.poll(access, hold != null);
                         }
                         TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
@@ -114,6 +115,10 @@ final class HoldBarrier {
                     return true;
                 })
                 .onFailure(started::tryFail);
+    }
+
+    private boolean needsSeeds() {
+        return serving().isEmpty() || (hold != null && hold.awaitsSecret());
     }
 
     /** {@return whether further steps are needed} */
@@ -127,8 +132,12 @@ final class HoldBarrier {
         List<GossipedReplicationPeerInfo> serving = serving();
         Hold.Others others = others(serving);
         updateCopied(serving);
+        hasMetSeed |= serving.stream()
+                .map(peer -> peer.identity().gossipAddress())
+                .anyMatch(access.seedAddresses()::contains);
         Hold.Facts facts = new Hold.Facts(
                 others,
+                hasMetSeed,
                 hasEntriesOf(serving),
                 rollCall.succeeded(),
                 seeds.silence(access, before == Hold.State.HELD_FOR_SEEDS),

@@ -20,7 +20,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class HoldTest {
     private static Hold.Facts facts(Others others, boolean hasEntries, boolean hasVoters, Cluster cluster) {
-        return new Hold.Facts(others, hasEntries, hasVoters, new SeedSilence(cluster, "silence", false), false);
+        return new Hold.Facts(
+                others,
+                others != Others.NONE,
+                hasEntries,
+                hasVoters,
+                new SeedSilence(cluster, "silence", false),
+                false);
     }
 
     @ParameterizedTest
@@ -70,7 +76,8 @@ class HoldTest {
     }
 
     private static Hold.Facts otherSecret(Others others, Cluster cluster) {
-        return new Hold.Facts(others, true, true, new SeedSilence(cluster, "another secret", true), false);
+        return new Hold.Facts(
+                others, others != Others.NONE, true, true, new SeedSilence(cluster, "another secret", true), false);
     }
 
     @ParameterizedTest
@@ -118,6 +125,19 @@ class HoldTest {
                 .isEqualTo(Answer.PROCEED);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void membersThatAreNoSeedNodesCountOnlyWithoutAnotherSecret(Others others) {
+        Hold hold = new Hold(StartHold.SEEDS, Isolation.AWAITS_SECRET, 0);
+        SeedSilence mismatch = new SeedSilence(Cluster.UNLIKELY, "another secret", true);
+
+        hold.step(new Hold.Facts(others, false, true, true, mismatch, false), Hold.LIMIT_MILLIS);
+        assertThat(hold.awaitsSecret()).isTrue();
+
+        hold.step(new Hold.Facts(others, false, true, true, SeedSilence.NONE, false), 2 * Hold.LIMIT_MILLIS);
+        assertThat(hold.isServing()).isTrue();
+    }
+
     @Test
     void afterAPartitionItWaitsForKeysThenEntriesThenANewRollCall() {
         Hold hold = new Hold(StartHold.SEEDS, Isolation.IGNORED, 0);
@@ -161,7 +181,7 @@ class HoldTest {
     void aMemberThatClosesDoesNotBecomeReady() {
         Hold hold = new Hold(StartHold.MEMBERS, Isolation.IGNORED, 0);
 
-        assertThat(hold.step(new Hold.Facts(Others.SERVING, true, true, SeedSilence.NONE, true), 0))
+        assertThat(hold.step(new Hold.Facts(Others.SERVING, true, true, true, SeedSilence.NONE, true), 0))
                 .isInstanceOf(Answer.Fail.class);
         assertThat(hold.isServing()).isFalse();
     }
