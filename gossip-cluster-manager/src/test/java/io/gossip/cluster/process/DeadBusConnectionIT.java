@@ -61,6 +61,9 @@ class DeadBusConnectionIT {
             .setPhiThreshold(1_000)
             .setMaxBusQueueBytes(1L << 20);
 
+    /** The relay forwards a new connection only after this has completed. */
+    private volatile Future<Void> outage = Future.succeededFuture();
+
     @AfterEach
     void close() {
         members.forEach(member -> member.close().await());
@@ -84,8 +87,12 @@ class DeadBusConnectionIT {
         relayed.forEach(NetSocket::pause);
         awaitReply(sender);
 
+        // Without the outage, a stall here would make the ping overdue, and a spare socket would deliver the message.
+        Promise<Void> outageEnded = Promise.promise();
+        outage = outageEnded.future();
         relayed.forEach(NetSocket::pause);
         Future<Void> stuck = sender.eventBus().sender("work").write(new byte[16 << 20]);
+        stuck.onComplete(ended -> outageEnded.complete());
         assertThat(Waiting.failure(sender.eventBus().request("work", "?")))
                 .isInstanceOfSatisfying(
                         ReplyException.class,
@@ -257,7 +264,7 @@ class DeadBusConnectionIT {
         int port = Objects.requireNonNull(manager.getNodeInfo()).port();
         server.connectHandler(near -> {
                     near.pause();
-                    client.connect(port, "127.0.0.1").onSuccess(far -> {
+                    client.connect(port, "127.0.0.1").eventually(() -> outage).onSuccess(far -> {
                         relayed.add(near);
                         far.handler(near::write);
                         near.handler(far::write).resume();

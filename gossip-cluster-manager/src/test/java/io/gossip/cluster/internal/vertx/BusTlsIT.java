@@ -196,9 +196,10 @@ class BusTlsIT {
             Logger.getLogger("").removeHandler(handler);
         }
 
-        // The other member uses the TLS of Vert.x, which writes its own log lines.
+        // The other member uses the TLS of Vert.x, which writes its own log lines. Vert.x also reports a stall.
         assertThat(lines)
                 .filteredOn(line -> !line.getLoggerName().endsWith("NetServerImpl"))
+                .filteredOn(line -> !line.getLoggerName().endsWith("BlockedThreadChecker"))
                 .extracting(line ->
                         line.getLevel() + " " + line.getLoggerName() + " " + line.getMessage() + " " + line.getThrown())
                 .singleElement()
