@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.eventbus.resolver.GossipAddressResolver;
 import io.gossip.eventbus.resolver.ServiceAddress;
+import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,7 +42,7 @@ class GossipAddressResolverIT {
     @BeforeEach
     void startThreeProviders() {
         for (String name : List.of("a", "b", "c")) {
-            serve(name, 0);
+            serve(name, FreePorts.next());
             GossipOptions options = InMemoryCluster.options(name, 7_001 + deployed.size())
                     .setService(new ServiceOffer("storage", deployed.size(), "127.0.0.1:" + port(name)));
             deployed.put(name, cluster.deploy(options));

@@ -30,7 +30,8 @@ final class RawFrameClient {
 
     RawFrameClient(Vertx vertx, int port, NetClientOptions options) {
         client = vertx.createNetClient(options);
-        socket = Waiting.result(connect(port, ATTEMPTS));
+        // The test's thread could attach its listener after the member has closed the connection.
+        socket = Waiting.result(Waiting.onContext(vertx, () -> connect(port, ATTEMPTS)));
     }
 
     // Retries, because either side aborts a TLS handshake after ten seconds, which a busy machine can exceed.
