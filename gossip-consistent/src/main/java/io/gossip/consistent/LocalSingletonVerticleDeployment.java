@@ -300,6 +300,16 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
         if (isAbandoned.getAndSet(true)) {
             return;
         }
+        VerticleTreeUndeployer current = tree;
+        if (current == null || startResult.future().isComplete()) {
+            abort();
+        } else {
+            current.sweepUntil(verticleStart.future()).onComplete(over -> abort());
+        }
+        finished.tryComplete();
+    }
+
+    private void abort() {
         startResult.tryFail("start() of the singleton '" + name + "' did not complete before the singleton had to stop."
                 + " Make sure that start() completes its future promptly");
         stopResult.tryComplete();
@@ -307,6 +317,5 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
         if (current != null) {
             current.abort();
         }
-        finished.tryComplete();
     }
 }

@@ -13,10 +13,15 @@ import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.logging.Level;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -224,6 +229,65 @@ class SingletonTest {
                     .filteredOn(entry -> entry.text().contains("setMaxBlockedTime"))
                     .hasSize(isOff ? 0 : 1);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"succeeds", "fails", "hangs"})
+    void aStartThatOutlastsTheLeaseLeavesNothingRunning(String outcome) {
+        Simulation.run(1, simulation -> {
+            Member holder = new SingletonCluster(simulation, 3, 0).follower();
+            SlowJob job = new SlowJob();
+            simulation.await(holder.call(vertx -> {
+                vertx.setPeriodic(100, id -> vertx.eventBus().publish("work", ""));
+                return vertx.deployVerticle(new ClusterSingleton(ConsistentData.of(vertx), "job", token -> job));
+            }));
+            simulation.await(() -> job.active.size() == 3);
+
+            simulation.network().partition(List.of(holder.host()));
+            simulation.sleep(ofSeconds(6));
+            job.active.clear();
+            simulation.sleep(ofSeconds(1));
+            assertThat(job.active).as("from before the loss").isEmpty();
+
+            simulation.await(holder.call(vertx -> Future.succeededFuture(job.resume.tryComplete(outcome))));
+            simulation.sleep(ofMillis(outcome.equals("hangs") ? 1_100 : 50));
+            job.active.clear();
+            simulation.sleep(ofSeconds(2));
+            assertThat(job.active).as("from after the loss").isEmpty();
+            assertThat(job.stops).isEqualTo(outcome.equals("succeeds") ? 1 : 0);
+            simulation.await(holder.stop());
+        });
+    }
+
+    /** Its start() begins work, waits to be told its outcome, and begins more work. */
+    private static final class SlowJob implements Deployable {
+        final Set<String> active = new HashSet<>();
+        final Promise<String> resume = Promise.promise();
+        int stops;
+
+        @Override
+        public Future<?> deploy(Context context) {
+            work(context.owner());
+            return Future.fromCompletionStage(resume.future().toCompletionStage(), context)
+                    .compose(outcome -> work(context.owner()).compose(child -> switch (outcome) {
+                        case "succeeds" -> Future.succeededFuture();
+                        case "fails" -> Future.failedFuture("too late");
+                        default -> Promise.promise().future();
+                    }));
+        }
+
+        private Future<String> work(Vertx vertx) {
+            vertx.setPeriodic(100, id -> active.add("timer"));
+            vertx.eventBus().consumer("work", message -> active.add("consumer"));
+            Deployable child = context -> Future.succeededFuture(vertx.setPeriodic(100, id -> active.add("child")));
+            return vertx.deployVerticle(child);
+        }
+
+        @Override
+        public Future<?> undeploy(Context context) {
+            stops++;
+            return Future.succeededFuture();
+        }
     }
 
     /** Runs the singleton at the Raft leader or at a follower, with the other members as candidates. */

@@ -74,6 +74,22 @@ public final class VerticleTreeUndeployer {
         return undeployChildren(root).transform(done -> close(root));
     }
 
+    /**
+     * Keeps closing the resources and children of a root whose {@code start} is pending.
+     *
+     * @return completes when the caller must {@link #abort}; at once for a root with a named worker pool, because only the end of
+     *     the deployment interrupts that pool's threads
+     */
+    public Future<Void> sweepUntil(Future<?> start) {
+        if (start.isComplete() || root.deployment().options().getWorkerPoolName() != null) {
+            return Future.succeededFuture();
+        }
+        return new AbandonedStart(
+                        (ContextInternal) contexts.element(),
+                        () -> children(root).forEach(this::abort))
+                .sweepUntil(start);
+    }
+
     /** Calls each {@code stop()} that has not been called, and closes all resources without waiting for any. */
     public void abort() {
         abort(root);
@@ -158,7 +174,9 @@ public final class VerticleTreeUndeployer {
             for (DeploymentContext other : caller.owner().deploymentManager().deployments()) {
                 if (other.isChild() && parent.equals(Deployments.parentOf(other))) {
                     children.add(other);
-                    contexts.addAll(other.deployment().contexts());
+                    other.deployment().contexts().stream()
+                            .filter(context -> !contexts.contains(context))
+                            .forEach(contexts::add);
                     other.deployment().contexts().forEach(found);
                 }
             }
