@@ -29,6 +29,9 @@ import org.junit.jupiter.api.Timeout;
 /** Runs the doctor against real members, both healthy and misconfigured. */
 @Timeout(600)
 final class DoctorIT {
+    /** By default, a lone member has only 500 ms to respond to its first datagram. A response or a refusal ends the wait. */
+    private static final String PROBE_TIMEOUT = "--probe-timeout=60s";
+
     private final Vertx vertx = Vertx.vertx();
 
     @AfterEach
@@ -42,6 +45,10 @@ final class DoctorIT {
         return local;
     }
 
+    private static CommandResult doctor(LocalNode member) {
+        return member.run("doctor", PROBE_TIMEOUT);
+    }
+
     private static void assertFinds(CommandResult run, String... texts) {
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains(texts).doesNotContain("nothing is wrong");
@@ -50,7 +57,7 @@ final class DoctorIT {
 
     @Test
     void aMemberWithoutTheDefaultsGetsANoteAndStaysHealthy() {
-        CommandResult run = new LocalNode(vertx, "one").start().run("doctor");
+        CommandResult run = doctor(new LocalNode(vertx, "one").start());
 
         assertThat(run.out()).startsWith("note: ").contains("set defaults=0.7", "otherwise nothing is wrong");
         assertThat(run.status()).isZero();
@@ -68,11 +75,12 @@ final class DoctorIT {
         }
 
         for (LocalNode each : new LocalNode[] {one, two, three}) {
-            CommandResult run = each.run("doctor");
+            CommandResult run = doctor(each);
 
             assertThat(run.out()).isEqualTo("nothing is wrong with " + each.url() + "\n");
             assertThat(run.status()).isZero();
-            assertThat(each.run("doctor", "--json").out()).isEqualTo("{\"healthy\":true,\"findings\":[]}\n");
+            assertThat(each.run("doctor", PROBE_TIMEOUT, "--json").out())
+                    .isEqualTo("{\"healthy\":true,\"findings\":[]}\n");
         }
     }
 
@@ -82,9 +90,9 @@ final class DoctorIT {
         LocalNode two = node("two").seedNodes(one.gossipAddress());
         two.web.getSecurity().setTokens(List.of(new AccessToken("t".repeat(32), TokenRole.READ)));
         two.start();
-        LocalNode.await("the peer is queried", () -> one.run("doctor").out().contains("no peer could be queried"));
+        LocalNode.await("the peer is queried", () -> doctor(one).out().contains("no peer could be queried"));
 
-        assertThat(one.run("doctor").out())
+        assertThat(doctor(one).out())
                 .contains("failed: 401: the member at " + two.url()
                         + " requires a bearer token\n  advice: run the doctor")
                 .doesNotContain("--token-file");
@@ -100,7 +108,7 @@ final class DoctorIT {
         }
         one.serve(started);
 
-        assertFinds(one.run("doctor"), "warning: the keys of the live members hold 99 %", "max-state-bytes");
+        assertFinds(doctor(one), "warning: the keys of the live members hold 99 %", "max-state-bytes");
     }
 
     @Test
@@ -113,11 +121,11 @@ final class DoctorIT {
                 new ClusterManagerStatus(problems, List.of(), 0, 0, List.of(), List.of(), 0, Map.of());
         Ports.setManager(started, () -> status);
 
-        assertFinds(one.run("doctor"), "problem: the maps are full");
+        assertFinds(doctor(one), "problem: the maps are full");
 
         NodeInternals.of(started).health().loop().add(-60_000); // long overdue, and never beats
 
-        assertFinds(one.run("doctor"), "problem: the event loop of the node");
+        assertFinds(doctor(one), "problem: the event loop of the node");
     }
 
     @Test
@@ -129,7 +137,7 @@ final class DoctorIT {
                         .listen(0, "127.0.0.1"))
                 .actualPort();
 
-        CommandResult run = CommandResult.of("doctor", "--url", "http://127.0.0.1:" + port);
+        CommandResult run = CommandResult.of("doctor", "--timeout=60s", "--url", "http://127.0.0.1:" + port);
 
         assertThat(run.err()).contains("503: the member at");
         assertThat(run.status()).isEqualTo(1);
@@ -146,7 +154,7 @@ final class DoctorIT {
             assertThat(killed.handle().isAlive()).isTrue();
         }
 
-        LocalNode.await("it is dead", () -> one.run("doctor").out().contains("note: two has been dead since 2"));
+        LocalNode.await("it is dead", () -> doctor(one).out().contains("note: two has been dead since 2"));
     }
 
     @Test
@@ -161,7 +169,7 @@ final class DoctorIT {
                 () -> two.run("keys", "one", "--reserved").out().contains("gossip:http"));
 
         assertFinds(
-                two.run("doctor"),
+                doctor(two),
                 "problem: nothing is listening at the advertised address 127.0.0.1:" + closedPort,
                 "--advertise-addr");
     }
@@ -201,18 +209,18 @@ final class DoctorIT {
             return access.setReserved(ReservedKeys.MESSAGES, Optional.of("{\"address\":\"" + closed + "\"}"));
         }));
         one.awaitLive("two");
-        LocalNode.await("all are known", () -> one.run("doctor").out().lines().count() == 6);
+        LocalNode.await("all are known", () -> doctor(one).out().lines().count() == 6);
 
         assertFinds(
-                one.run("doctor"),
+                doctor(one),
                 "problem: the peer port of two refuses connections at " + closed,
                 "problem: the event bus port of two refuses connections at " + closed,
                 "warning: the port for direct messages of two refuses connections at " + closed);
         try (ServerSocket open = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
-            assertThat(one.run("doctor").out()).as("with %s", open).startsWith("nothing is wrong");
+            assertThat(doctor(one).out()).as("with %s", open).startsWith("nothing is wrong");
         }
         LocalNode.await(two.abort()); // without a life line, it is still listed as live
-        assertFinds(one.run("doctor"), "problem: the gossip port of two does not respond at " + two.listenAddress());
+        assertFinds(doctor(one), "problem: the gossip port of two does not respond at " + two.listenAddress());
     }
 
     @Test
@@ -221,10 +229,10 @@ final class DoctorIT {
             LocalNode one =
                     node("one").seedNodes("127.0.0.1:" + tcp.getLocalPort()).start();
 
-            assertFinds(one.run("doctor"), "responds to TCP but not UDP");
+            assertFinds(doctor(one), "responds to TCP but not UDP");
         }
         LocalNode two = node("two").seedNodes("127.0.0.1:" + FreePorts.next()).start();
-        assertFinds(two.run("doctor"), "warning: seed node 127.0.0.1:", "does not respond", "start it");
+        assertFinds(doctor(two), "warning: seed node 127.0.0.1:", "does not respond", "start it");
     }
 
     @Test
@@ -238,7 +246,7 @@ final class DoctorIT {
         one.awaitLive("two");
 
         assertFinds(
-                one.run("doctor"),
+                doctor(one),
                 "problem: seed node " + foreign.gossipAddress() + " belongs to a cluster other than 'default-cluster'",
                 "--cluster-id");
         assertThat(foreign.run("members", "--all").out()).hasLineCount(2); // the probe did not add a member
@@ -252,15 +260,15 @@ final class DoctorIT {
         LocalNode one = node("one").seedNodes(foreign.gossipAddress()).start();
         one.awaitBadCluster();
 
-        assertFinds(one.run("doctor"), "belongs to a cluster other than 'default-cluster'", "--cluster-id");
+        assertFinds(doctor(one), "belongs to a cluster other than 'default-cluster'", "--cluster-id");
     }
 
     @Test
     void doesNotMakeIsolatedMemberReady() {
         LocalNode one = node("one").seedNodes("127.0.0.1:" + FreePorts.next()).start();
 
-        assertFinds(one.run("doctor"), "warning: the member is not ready: no peer has answered yet");
-        CommandResult again = one.run("doctor");
+        assertFinds(doctor(one), "warning: the member is not ready: no peer has answered yet");
+        CommandResult again = doctor(one);
         assertFinds(again, "warning: the member is not ready: no peer has answered yet");
         assertThat(again.out()).doesNotContain("advertised address"); // the advertised address did respond
     }

@@ -33,7 +33,7 @@ final class OperatorProcessIT {
 
             // docker run --env-file keeps the quotes.
             Map<String, String> variables = Map.of("GOSSIP_URL", '"' + other + '"', "GOSSIP_TLS_TRUST", "");
-            try (GossipProcess leave = GossipProcess.start(variables, "leave")) {
+            try (GossipProcess leave = GossipProcess.start(variables, "leave", "--timeout=60s")) {
                 assertThat(leave.exitStatus()).isZero();
             }
 
@@ -55,11 +55,17 @@ final class OperatorProcessIT {
             String port = node.awaitOut("http://\\S+:([0-9]+)/members");
 
             try (GossipProcess members = GossipProcess.start(
-                    List.of("-Djdk.net.hosts.file=" + hosts), Map.of(), "members", "--http", "my_node:" + port)) {
+                    List.of("-Djdk.net.hosts.file=" + hosts),
+                    Map.of(),
+                    "members",
+                    "--timeout=60s",
+                    "--http",
+                    "my_node:" + port)) {
                 assertThat(members.awaitOut("(one) +live")).isEqualTo("one");
                 assertThat(members.exitStatus()).isZero();
             }
-            try (GossipProcess unknown = GossipProcess.start("members", "--http", "no_node.invalid:" + port)) {
+            try (GossipProcess unknown =
+                    GossipProcess.start("members", "--timeout=60s", "--http", "no_node.invalid:" + port)) {
                 assertThat(unknown.exitStatus()).isEqualTo(1);
                 assertThat(unknown.err()).startsWith("gossip: cannot resolve host 'no_node.invalid'");
             }

@@ -42,7 +42,14 @@ final class OperatorTlsIT {
         CommandResult trusted =
                 CommandResult.of("members", "--timeout", "60s", "--url", url, "--tls-trust", certificate.toString());
         assertThat(trusted.out()).as(trusted.err()).contains("one  ");
-        assertThat(CommandResult.of("doctor", "--timeout", "60s", "--url", url, "--tls-trust", certificate.toString())
+        assertThat(CommandResult.of(
+                                "doctor",
+                                "--timeout=60s",
+                                "--probe-timeout=60s",
+                                "--url",
+                                url,
+                                "--tls-trust",
+                                certificate.toString())
                         .status())
                 .isZero();
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {

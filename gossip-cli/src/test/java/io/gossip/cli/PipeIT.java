@@ -55,7 +55,8 @@ final class PipeIT {
         LocalNode node = new LocalNode(vertx, "one");
         node.setup = web -> web.meterRegistry(registry);
         node.start();
-        Process script = bash("gossip events --url " + node.url() + " | head -n 1; echo ${PIPESTATUS[@]}");
+        Process script =
+                bash("gossip events --timeout 60s --url " + node.url() + " | head -n 1; echo ${PIPESTATUS[@]}");
         LocalNode.await(
                 "it follows", () -> registry.get("gossip.http.streams").gauge().value() == 1);
 
