@@ -313,11 +313,11 @@ class TlsTest {
                 WebFixture.await(client.request(HttpMethod.GET, web.port(), "127.0.0.1", "/members"));
         String peer = PemPair.pem(
                 "CERTIFICATE", request.connection().peerCertificates().get(0).getEncoded());
-        int status = WebFixture.await(request.send().compose(response -> {
-            int code = response.statusCode();
-            return response.end().map(ended -> code);
-        }));
-        return List.of(status, peer);
+        // Listens before it sends, because the response could otherwise end first.
+        Future<Integer> status =
+                request.response().compose(response -> response.end().map(response.statusCode()));
+        WebFixture.await(request.end());
+        return List.of(WebFixture.await(status), peer);
     }
 
     private static String certificateText(PemPair pair) {

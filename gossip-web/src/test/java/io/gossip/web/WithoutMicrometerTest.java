@@ -71,6 +71,8 @@ class WithoutMicrometerTest {
         Function<String, Integer> status = path ->
                 WebFixture.await(client.get(port, "127.0.0.1", path).send()).statusCode();
         WebFixture.await("the member is served", () -> status.apply("/members") != 503);
+        // While the node's event loop loads its classes, it can be more than 2 s late, and is rightly not ready.
+        WebFixture.await("the member is ready", () -> status.apply("/health/ready") != 503);
         List<Integer> statuses =
                 Stream.of("/members", "/health/ready", "/metrics").map(status).toList();
         client.close();

@@ -14,6 +14,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.WebFixture;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
@@ -184,8 +185,12 @@ class PeerViewDiffResourceTest {
         start();
         handlers.put("/api/v1/members", json(members()));
 
-        compare("node_id=other");
-        compare("node_id=other");
+        String uri = "/api/v1/diff?node_id=other";
+        var request = web.request(HttpMethod.GET, uri);
+
+        // The check of a response can outlast the cache's second, so it comes after both requests.
+        WebFixture.await(request.send().compose(first -> request.send().map(second -> List.of(first, second))))
+                .forEach(response -> web.contract().check(HttpMethod.GET, uri, response));
 
         assertThat(requests).hasSize(2); // the summary and the members
     }
