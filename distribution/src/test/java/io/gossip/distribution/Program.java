@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
@@ -50,7 +51,9 @@ final class Program implements AutoCloseable {
 
     /** {@return the status line of the response to a request with the given Host header} */
     String get(String path, String host) throws IOException {
-        try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+        InetAddress bound = InetAddress.getByName(address.getHost());
+        InetAddress target = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
+        try (Socket socket = new Socket(target, address.getPort())) {
             socket.setSoTimeout((int) LONGEST_WAIT.toMillis());
             String request = "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(UTF_8));

@@ -181,6 +181,9 @@ class TarballIT {
     void theHealthCheckFindsTheAddressOfTheMember(String host) throws Exception {
         List<String> arguments = List.of("node", "--listen-addr=" + host + ":0", "--gossip-addr=127.0.0.1:0");
         try (Program member = Program.start(home.resolve("bin/gossip"), arguments, Map.of("JAVA_OPTS", "-Xmx64m"))) {
+            // The first request loads many classes, which can take longer than the 3 s that the script waits.
+            assertThat(member.get("/health/live", "localhost")).contains("200");
+
             SourceTree.run(List.of(
                     "env",
                     "GOSSIP_PID=" + member.pid(),
