@@ -27,10 +27,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /** Modifies the directory while a member uses it, and checks that later acknowledged writes survive a restart. */
 class ExternalModificationTest {
     private static final String NO_FILE_KEYS = "Java has no file keys there";
+    private static final String DELETED_OR_REPLACED =
+            "DELETE|DELETE_WITH_THE_LOCK|SAVE_WITHOUT_THE_LAST_LINE|RESTORE_A_BACKUP";
+    private static final String MISSED_ON_WINDOWS = "DELETE_WITH_THE_DIRECTORY|MOVE_WITH_THE_DIRECTORY|CHANGE_ONE_BYTE";
 
     @TempDir
     Path parent;
@@ -117,19 +121,21 @@ class ExternalModificationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MOVE", "EMPTY", "TRUNCATE", "APPEND_TEXT"})
+    @EnumSource(
+            mode = Mode.MATCH_NONE,
+            names = {DELETED_OR_REPLACED, MISSED_ON_WINDOWS})
     void rewritesExternallyModifiedLog(Modification modification) throws IOException {
         assertRewritesAfter(modification);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"DELETE", "DELETE_WITH_THE_LOCK", "SAVE_WITHOUT_THE_LAST_LINE", "RESTORE_A_BACKUP"})
+    @EnumSource(mode = Mode.MATCH_ANY, names = DELETED_OR_REPLACED)
     void rewritesDeletedOrReplacedLog(Modification modification) throws IOException {
         assertRewritesAfter(modification);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"DELETE_WITH_THE_DIRECTORY", "MOVE_WITH_THE_DIRECTORY", "CHANGE_ONE_BYTE"})
+    @EnumSource(mode = Mode.MATCH_ANY, names = MISSED_ON_WINDOWS)
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_FILE_KEYS)
     void rewritesLogThatLostItsDirectoryOrKeptItsSize(Modification modification) throws IOException {
         assertRewritesAfter(modification);
