@@ -232,7 +232,9 @@ class MapReplicationRuntimeIT {
             assertThat(writer.status().laggingMembers()).containsExactly("member-1");
             assertThat(writer.status().timeouts().get(Operation.WRITE)).isPositive();
             assertThat(writer.status().timeouts().get(Operation.REGISTRATION)).isPositive();
-            assertThat(writer.status().isUp()).isTrue();
+            // After a stall of its own, the writer is down until it gives up catching up with the frozen member.
+            writer.until(() -> writer.status().isUp());
+            assertThat(writer.problems()).contains(Kind.LAGGING_MEMBERS, Kind.UNCONFIRMED_REGISTRATIONS);
         } finally {
             thaw.complete(null);
         }
