@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Decides how long a leaving member waits for the group to release it. A voter that stopped before its replacement had the state
  * could cost the group its quorum. A pure state machine; all times are running time.
  *
- * <p>Silence does not end the wait of a replica with state, because a partition or a pause may end within the time limit. It gives up
+ * <p>Silence does not end the wait of a replica that knows the voters, because a partition or a pause may end within the time limit. It gives up
  * early only on facts: no member stays, or too many voters have ended for a quorum ever to release it.
  *
  * <p>In a group that {@linkplain Kept keeps its votes}, a voter waits to be removed only if a durable member can replace it. Otherwise
@@ -64,7 +64,7 @@ final class Departure {
      * @param isAlone whether no other live member can vote in its group
      * @param isGroupSilent whether the group has not responded for {@link #SILENCE_NANOS}
      * @param hasSuccessor whether a member that stays is live, or may return
-     * @param mayHaveQuorum whether it has state, and a majority of the voters in that state is live or may return
+     * @param mayHaveQuorum whether it knows the voters, and a majority of them is live or may return
      * @param kept null unless it votes in a group that keeps its votes
      */
     record Facts(

@@ -240,7 +240,7 @@ final class Leave {
         boolean isAlone = member.candidates.get().size() == 1;
         Set<String> awaited = awaited();
         List<String> voters =
-                keeping != null ? keeping.electors() : node != null && node.hasState() ? node.voters() : List.of();
+                keeping != null ? keeping.electors() : node != null && node.knowsVoters() ? node.voters() : List.of();
         boolean hasSuccessor = environment.isHeirStarting() || awaited.stream().anyMatch(this::stays);
         // Members that all drain keep their votes, so none of them will be alone.
         boolean isLast = isAlone || (departure == null && !hasSuccessor);
