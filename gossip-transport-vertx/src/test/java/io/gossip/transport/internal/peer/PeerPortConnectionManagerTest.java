@@ -17,6 +17,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -48,12 +49,16 @@ class PeerPortConnectionManagerTest {
         private final Function<Vertx, ConnectionSecurity> security;
         private final PeerPortConnectionManager port;
 
+        /** A field, because Vert.x closes the sockets of a client that has become unreachable. */
+        private final NetClient client;
+
         /** {@code security} creates the connection security of one member. */
         Sockets(boolean preferNative, Function<Vertx, ConnectionSecurity> security) {
             this.security = security;
             vertx = Vertx.vertx(
                     new VertxOptions().setPreferNativeTransport(preferNative).setEventLoopPoolSize(1));
             port = open(called);
+            client = vertx.createNetClient();
         }
 
         @AfterEach
@@ -200,7 +205,7 @@ class PeerPortConnectionManagerTest {
         void closesConnectionWithOversizedMessage() {
             get(onLoop(() -> Future.succeededFuture(port.openChannel((sender, message) -> {}))));
             BlockingQueue<String> events = new LinkedBlockingQueue<>();
-            NetSocket socket = get(vertx.createNetClient().connect(port.number(), "127.0.0.1"));
+            NetSocket socket = get(client.connect(port.number(), "127.0.0.1"));
             socket.closeHandler(closed -> events.add("closed"));
             socket.handler(answer -> socket.write(Buffer.buffer().appendInt(BestEffortPeerChannel.MAX_BYTES + 1)));
             socket.write(Buffer.buffer(
@@ -213,7 +218,7 @@ class PeerPortConnectionManagerTest {
             accepting();
             for (String words : new String[] {"GET / HTTP/1.1\r\n\r\n", "life\0\1x", "what\0\0", "life\0\0"}) {
                 BlockingQueue<String> events = new LinkedBlockingQueue<>();
-                NetSocket socket = get(vertx.createNetClient().connect(port.number(), "127.0.0.1"));
+                NetSocket socket = get(client.connect(port.number(), "127.0.0.1"));
                 socket.closeHandler(closed -> events.add("closed"));
                 socket.write(Buffer.buffer(words));
                 assertThat(take(events)).as(words).isEqualTo("closed");
