@@ -36,6 +36,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
     private final String clusterId = UUID.randomUUID().toString();
     private final Map<MemberHandle, Release> started = new LinkedHashMap<>();
     private final List<MemberHandle> ready = new CopyOnWriteArrayList<>();
+    private final JsonObject commonSettings = new JsonObject();
 
     /** Runs the members on free ports of the machine's own loopback. */
     ProcessCluster(String name, int heapMiB) {
@@ -75,6 +76,11 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 .setClusterId(clusterId)
                 .setListenAddress("127.0.0.1:0")
                 .setSeedNodes(ready.stream().map(MemberHandle::address).toList());
+    }
+
+    /** Gives the recommended {@code operation-timeout} to later members, which must all run the current release. */
+    void waitThroughPauses() {
+        commonSettings.put("operationTimeoutSeconds", 60);
     }
 
     /** Starts members one after the other. */
@@ -130,6 +136,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 .put("seeds", new JsonArray(seeds))
                 .put("randomSeed", randomSeed)
                 .put("monitored", release == Release.CURRENT)
+                .mergeIn(commonSettings)
                 .mergeIn(moreSettings);
         // Without the second option, a full collection leaves some garbage in place.
         List<String> options = List.of("-Xmx" + heapMiB + "m", "-XX:MarkSweepAlwaysCompactCount=1");

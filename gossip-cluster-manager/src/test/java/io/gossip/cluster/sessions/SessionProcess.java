@@ -86,6 +86,9 @@ public final class SessionProcess {
         if (settings.containsKey("defaults")) {
             options.setDefaults(settings.getString("defaults"));
         }
+        if (settings.containsKey("operationTimeoutSeconds")) {
+            options.setOperationTimeout(Duration.ofSeconds(settings.getInteger("operationTimeoutSeconds")));
+        }
         if (settings.containsKey("expectedMembers")) {
             options.setExpectedMembers(settings.getInteger("expectedMembers")).setPhiThreshold(1_000);
         }
