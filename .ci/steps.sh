@@ -104,6 +104,11 @@ run_steps() {
 
 cpu_seconds() { awk -F '[ms ]+' '{ sum += 60 * ($1 + $3) + $2 + $4 } END { printf "%d", sum }' "$LOGS/$1.cpu"; } # STEP
 
+# Repeats Surefire's summary, because the end of a step's output may not reach back to it, and a CI service may keep only our last lines.
+print_failed_tests() { # STEP
+  awk -v step="$1" '/^\[ERROR\] (Failures|Errors):/, /Tests run:/ { if (++lines <= 12) print step ": " substr($0, 1, 300) }' "$LOGS/$1.log"
+}
+
 # Prints the end of each failed step's output, what was skipped, and the times. Fails unless every selected step has passed.
 report_steps() {
   local name status=0 result=passed
@@ -118,6 +123,9 @@ report_steps() {
         tail -n 60 "$LOGS/$name.log"
         ;;
     esac
+  done
+  for name in "${STEPS[@]}"; do
+    [[ ${STATE[$name]:-} != FAILED ]] || print_failed_tests "$name"
   done
   printf '\n%-18s %-8s %8s %8s %8s\n' step result 'start/s' 'wall/s' 'CPU/s'
   for name in "${STEPS[@]}"; do
