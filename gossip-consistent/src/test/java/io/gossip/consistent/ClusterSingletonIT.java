@@ -114,6 +114,8 @@ class ClusterSingletonIT {
                                                 first.data.counter("runs").incrementAndGet())))
                 .setStopTimeout(Duration.ofMinutes(1))));
         assertThat(next(events)).isEqualTo("start first");
+        // The short attempt below gets 2 s, which may not suffice to find the leader and open a session.
+        await(second.data.lock("other", Duration.ofMinutes(1))).release();
 
         Future<Void> closing = switch (closed) {
             case "undeploy" -> first.vertx.undeploy(id);
