@@ -16,6 +16,8 @@ import io.vertx.core.shareddata.Counter;
 class Customers extends VerticleBase {
     private final KeyedBus orders;
     private final long lastOrder = Long.parseLong(System.getenv().getOrDefault("SHOP_LAST_ORDER", "0"));
+    private long timer = -1;
+    private Future<?> pending = Future.succeededFuture();
 
     Customers(KeyedBus orders) {
         this.orders = orders;
@@ -29,7 +31,14 @@ class Customers extends VerticleBase {
         }
         return vertx.sharedData()
                 .getCounter("order-number")
-                .onSuccess(numbers -> vertx.setPeriodic(500, timer -> placeOrder(numbers)));
+                .onSuccess(numbers -> timer = vertx.setPeriodic(500, id -> placeOrder(numbers)));
+    }
+
+    /** Waits for the orders under way, because Vert.x drops the replies to a verticle that has stopped. */
+    @Override
+    public Future<?> stop() {
+        vertx.cancelTimer(timer);
+        return pending;
     }
 
     private Future<Long> nextNumber(Counter numbers) {
@@ -40,9 +49,10 @@ class Customers extends VerticleBase {
     }
 
     private void placeOrder(Counter numbers) {
-        nextNumber(numbers)
+        Future<?> order = nextNumber(numbers)
                 .compose(number -> orders.request("customer-" + number % 100, number))
                 .onSuccess(reply -> System.out.println("placed order " + reply.body()))
                 .onFailure(failure -> System.err.println("an order failed: " + failure.getMessage()));
+        pending = pending.compose(earlier -> order.otherwiseEmpty());
     }
 }

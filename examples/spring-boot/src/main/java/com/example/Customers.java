@@ -12,6 +12,8 @@ import io.vertx.core.shareddata.Counter;
  */
 class Customers extends VerticleBase {
     private final KeyedBus orders;
+    private long timer = -1;
+    private Future<?> pending = Future.succeededFuture();
 
     Customers(KeyedBus orders) {
         this.orders = orders;
@@ -21,13 +23,21 @@ class Customers extends VerticleBase {
     public Future<?> start() {
         return vertx.sharedData()
                 .getCounter("order-number")
-                .onSuccess(numbers -> vertx.setPeriodic(500, timer -> placeOrder(numbers)));
+                .onSuccess(numbers -> timer = vertx.setPeriodic(500, id -> placeOrder(numbers)));
+    }
+
+    /** Waits for the orders under way, because Vert.x drops the replies to a verticle that has stopped. */
+    @Override
+    public Future<?> stop() {
+        vertx.cancelTimer(timer);
+        return pending;
     }
 
     private void placeOrder(Counter numbers) {
-        numbers.incrementAndGet()
+        Future<?> order = numbers.incrementAndGet()
                 .compose(number -> orders.request("customer-" + number % 100, number))
                 .onSuccess(reply -> System.out.println("placed order " + reply.body()))
                 .onFailure(failure -> System.err.println("an order failed: " + failure.getMessage()));
+        pending = pending.compose(earlier -> order.otherwiseEmpty());
     }
 }
