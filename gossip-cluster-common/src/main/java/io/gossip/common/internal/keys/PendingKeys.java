@@ -47,7 +47,7 @@ public final class PendingKeys {
                 || member.announces(ReservedKeys.GROUP_CLIENT)) {
             return false;
         }
-        List<String> capabilities = member.announced(Capabilities.KEY);
+        Capabilities capabilities = member.announced(Capabilities.KEY);
         // Every release that has RESUME shows its group by a capability, so its other keys do not matter.
         boolean areExpected = capabilities.contains(RaftGroupMembershipAnnouncement.CAPABILITY)
                 || (isBehind && !capabilities.contains(Member.RESUME));

@@ -35,7 +35,7 @@ final class Itemizer {
     private final EngineCounters counters;
     private final RandomGenerator random;
     private long surveyedInRound = -1;
-    private boolean doAllReadItems;
+    private boolean doAllAnnouncedReadItems;
 
     Itemizer(MemberLifecycleRegistry members, EngineCounters counters, RandomGenerator random) {
         this.members = members;
@@ -60,7 +60,7 @@ final class Itemizer {
         }
         // A SYN does not name its sender, which may have just joined.
         // One that knows few members needs their names anyway.
-        return 2 * syn.briefMembers() > ordered.size() && doAllReadItems();
+        return 2 * syn.briefMembers() > ordered.size() && doAllAnnouncedReadItems();
     }
 
     /** A node writes this key after its capabilities. A member without it never sends V2. */
@@ -68,13 +68,14 @@ final class Itemizer {
         return member.node.get(ReservedKeys.PROTOCOL) != null;
     }
 
-    private boolean doAllReadItems() {
+    /** Ignores members whose keys have not arrived. A rollout always has some, and a wrong guess affects only one handshake. */
+    private boolean doAllAnnouncedReadItems() {
         if (surveyedInRound != counters.rounds) {
             surveyedInRound = counters.rounds;
-            doAllReadItems = members.index.unordered().stream()
+            doAllAnnouncedReadItems = members.index.unordered().stream()
                     .allMatch(member -> !member.isLive() || !hasAnnounced(member) || readsItems(member.node));
         }
-        return doAllReadItems;
+        return doAllAnnouncedReadItems;
     }
 
     /**

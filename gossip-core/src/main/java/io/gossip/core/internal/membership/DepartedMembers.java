@@ -109,14 +109,15 @@ public final class DepartedMembers {
         boolean doAllArchive = usesV2 && live().allMatch(member -> canArchive(member.node));
         mixedRounds = doAllArchive ? 0 : mixedRounds + 1;
         boolean isMixed = mixedRounds > SPREADING_ROUNDS; // a joining member can be live before its keys arrive
-        // Earlier releases wait longer, and a difference from them costs names.
-        boolean doAllReadItems = Capabilities.has(members.self, Member.ITEMS)
-                && live().allMatch(member -> Capabilities.has(member.node, Member.ITEMS));
+        // A difference from a member that waits longer costs names, so one whose keys have not arrived counts as such.
+        boolean doAllArchiveEarly =
+                archivesEarly(members.self) && live().allMatch(member -> archivesEarly(member.node));
         int departed = 0;
         for (TrackedMember member :
                 absent.stream().sorted(OLDEST_FIRST.reversed()).toList()) {
-            int rounds =
-                    member.isLeaving() && (doAllReadItems || member.isArchived()) ? LEAVING_ROUNDS : SPREADING_ROUNDS;
+            int rounds = member.isLeaving() && (doAllArchiveEarly || member.isArchived())
+                    ? LEAVING_ROUNDS
+                    : SPREADING_ROUNDS;
             boolean hasSpread = !member.wasEverLive() || isAbsentFor(rounds, member, nowNanos);
             boolean isSurplus = hasSpread && hasDeparted(member, nowNanos) && ++departed > MAX_RELAYED;
             // Other peers would send the identity or the whole state of an omitted member in every handshake.
@@ -127,6 +128,11 @@ public final class DepartedMembers {
 
     private static boolean canArchive(NodeState node) {
         return Capabilities.has(node, Member.ARCHIVE);
+    }
+
+    /** Returns whether a member waits only {@link #LEAVING_ROUNDS} after a leave, which the capability for items implies. */
+    private static boolean archivesEarly(NodeState node) {
+        return Capabilities.has(node, Member.ITEMS);
     }
 
     /** Removes members until the list has a free place, and returns whether it has one. */
