@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -18,6 +17,10 @@ import (
 
 	"github.com/hashicorp/memberlist"
 )
+
+// A member that misses a broadcast may have to wait for its own probe or for an exchange of the full state. At 100 members,
+// a round of probes takes 100 s, and a new member starts its first exchange after 90 to 120 s.
+const repairTimeout = 5 * time.Minute
 
 // Members are numbered in the order of their start, and leave in that order.
 var firstStaying, falseEvents atomic.Int64
@@ -91,8 +94,13 @@ func subscribe(number, seed int) *subscriber {
 	var err error
 	s.list, err = memberlist.Create(config)
 	check(err)
-	go s.list.Join([]string{fmt.Sprintf("127.0.0.1:%d", *base+seed)})
+	go s.join(seed)
 	return s
+}
+
+func (s *subscriber) join(seed int) {
+	_, err := s.list.Join([]string{fmt.Sprintf("127.0.0.1:%d", *base+seed)})
+	check(err)
 }
 
 func (s *subscriber) leave() {
@@ -114,8 +122,14 @@ func runRollout() {
 	for number := 0; number < *size; number++ {
 		members = append(members, subscribe(number, 0))
 	}
-	if !until(3*time.Minute, agree) {
-		check(errors.New("the members did not all join within three minutes"))
+	if !until(5*time.Second, agree) {
+		// The start is not measured, so it need not wait for the periodic exchange.
+		for _, s := range members[1:] {
+			s.join(0)
+		}
+	}
+	if !until(repairTimeout, agree) {
+		check(fmt.Errorf("the members did not all join within %v", repairTimeout))
 	}
 	time.Sleep(time.Duration(*settle) * time.Second)
 
@@ -131,7 +145,8 @@ func runRollout() {
 	replaced := time.Now()
 	result := map[string]any{"bench": "memberlist-rollout", "n": *size, "cpu_s": cpuSeconds() - cpu, "agreed_ms": nil}
 	result["bytes_per_node_s"] = (loopbackBytes() - bytes) / replaced.Sub(from).Seconds() / float64(*size)
-	if until(time.Minute, agree) {
+	time.AfterFunc(time.Duration(*settle)*time.Second, func() { printDisagreements(members) })
+	if until(repairTimeout, agree) {
 		result["agreed_ms"] = millis(time.Since(replaced))
 	}
 	time.Sleep(time.Until(replaced.Add(time.Duration(*settle) * time.Second)))
@@ -139,6 +154,19 @@ func runRollout() {
 	line, err := json.Marshal(result)
 	check(err)
 	fmt.Println(string(line))
+}
+
+// printDisagreements names the joins and leaves that the staying members have missed.
+func printDisagreements(members []*subscriber) {
+	for i, s := range members[*size:] {
+		s.mutex.Lock()
+		for other := range members {
+			if s.live[other] != (other >= *size) {
+				fmt.Fprintf(os.Stderr, "memberlist: member %d still has live=%t for member %d\n", *size+i, s.live[other], other)
+			}
+		}
+		s.mutex.Unlock()
+	}
 }
 
 func loopbackBytes() float64 {
