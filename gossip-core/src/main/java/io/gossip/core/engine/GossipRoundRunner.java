@@ -48,6 +48,12 @@ final class GossipRoundRunner {
 
     private static final int MAX_ACK_BEATS_PER_ROUND = 128;
 
+    /** Up to this size, direct contacts and probes make up for relayed heartbeats that lag. */
+    private static final int MAX_UNPACED_MEMBERS = 128;
+
+    /** A peer takes a member for paused if its SYNs do not raise the heartbeat within 0.3 s. */
+    private static final long MAX_BEAT_GAP_NANOS = 150_000_000;
+
     /** The first rounds run ten times as fast, because they mostly serve to discover the members. */
     static final int QUICK_ROUNDS = 10;
 
@@ -98,6 +104,7 @@ final class GossipRoundRunner {
     private long announcesUntilRound = -1;
     private long messagesInRound;
     private long acksInRound;
+    private long beatNanos;
     private long unansweredRounds;
 
     GossipRoundRunner(
@@ -189,16 +196,31 @@ final class GossipRoundRunner {
      * jump by hundreds is relayed only in small steps, so peers would receive few new heartbeats for many seconds, and
      * would detect a crash late.
      */
-    void beatForMessage() {
-        if (++messagesInRound <= usualMessages() || counters.rounds > announcesUntilRound) {
+    void beatForMessage(long nowNanos) {
+        if (++messagesInRound <= usualMessages()
+                || (counters.rounds > announcesUntilRound && !outrunsRelays(nowNanos))) {
             localState.beat();
+            beatNanos = nowNanos;
         }
     }
 
+    /**
+     * Without a secret, peers that rarely hear from this node relay its heartbeat at twice the usual rate at most. If it rose faster,
+     * as in a mass start or a rollout, a peer that received the current value would see no greater one until the relays had caught up.
+     */
+    private boolean outrunsRelays(long nowNanos) {
+        GossipConfig config = members.config();
+        return members.index.size() > MAX_UNPACED_MEMBERS
+                && config.quickStart()
+                && !config.authenticated()
+                && nowNanos - beatNanos
+                        < Math.min(MAX_BEAT_GAP_NANOS, config.gossipInterval().toNanos() / usualMessages());
+    }
+
     /** Increments the heartbeat for an ACK, but not for each of the thousands in a transfer with small datagrams. */
-    void beatForAck() {
+    void beatForAck(long nowNanos) {
         if (++acksInRound <= MAX_ACK_BEATS_PER_ROUND || !members.config().adaptive()) {
-            beatForMessage();
+            beatForMessage(nowNanos);
         }
     }
 

@@ -490,9 +490,9 @@ public final class Gossiper {
             // thousands of requests of a transfer in small datagrams, because peers would reject the jump.
             if (!outgoing.isStreamingTo(source)) {
                 if (!(envelope.message() instanceof Message.Ack)) {
-                    rounds.beatForMessage();
+                    rounds.beatForMessage(nowNanos);
                 } else if (!push.isOn()) {
-                    rounds.beatForAck();
+                    rounds.beatForAck(nowNanos);
                 }
             }
             exchange.handle(envelope, datagram.length, source, nowNanos);

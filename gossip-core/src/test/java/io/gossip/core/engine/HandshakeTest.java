@@ -3,13 +3,16 @@ package io.gossip.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.internal.heartbeat.HeartbeatForwardingRiseLimiter;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Digest;
+import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -104,6 +107,35 @@ class HandshakeTest {
         peer.raw(node, new byte[] {1, 2, 3});
 
         assertThat(heartbeat(node)).isEqualTo(before + 1);
+    }
+
+    @Test
+    void inALargeClusterItsHeartbeatRisesSteadilyButNoFasterThanPeersRelayIt() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
+        VirtualCluster.Node node =
+                cluster.start("a", 1, 1, Map.of(), b -> b.quickStart(true).gossipInterval(Duration.ofSeconds(1)), 9);
+        cluster.run(Duration.ofSeconds(2));
+        seed.syn(
+                node,
+                IntStream.range(0, 200)
+                        .mapToObj(i -> VirtualCluster.entry(
+                                cluster.scriptedPeer(100 + i).identity("m" + i, 1), 5))
+                        .toArray(NodeDigest[]::new));
+        HeartbeatForwardingRiseLimiter relay = new HeartbeatForwardingRiseLimiter();
+        relay.start(0);
+        long relayed = heartbeat(node);
+
+        Duration step = Duration.ofMillis(200);
+        for (int i = 1; i <= 50; i++) {
+            for (int message = 0; message < 20; message++) {
+                seed.post(node, new Message.BadCluster());
+            }
+            cluster.run(step);
+
+            assertThat(heartbeat(node)).isGreaterThan(relayed);
+            relayed = relay.afterRelayed(0, relayed, heartbeat(node), 10, i * step.toNanos());
+            assertThat(relayed).isEqualTo(heartbeat(node));
+        }
     }
 
     @Test
