@@ -47,7 +47,7 @@ jobs:
           echo "value=$seed" >>"$GITHUB_OUTPUT"
           echo "Random seed: $seed" | tee -a "$GITHUB_STEP_SUMMARY"
 
-  # The README's commands on real machines.
+  # The README's commands on real machines. The job on ARM takes the place of .ci/arm.
   platform:
     name: ${{ matrix.runner }}
     permissions:
