@@ -150,6 +150,24 @@ class ExemptionScenarioTest {
                 .allMatch(voters -> voters.leader() == null);
     }
 
+    /** A known limit of a second group. Joining it would discard the last copy of the acknowledged data, so the operator decides. */
+    @Test
+    void aLearnerWithTheLastCopyStaysOutOfAGroupThatFormedWithoutIt() {
+        Scenario scenario = beforePromotion(Seeds.FIRST, 110)
+                .kill(1)
+                .sleep(500)
+                .isolate(2, 30_000)
+                .start(1)
+                .start(3)
+                .sleep(90_000);
+
+        Outcome outcome = Expect.violates(scenario, Checker.AVAILABILITY);
+
+        assertThat(outcome.violated()).containsOnly(Checker.AVAILABILITY);
+        assertThat(outcome.history().lives.get(2).groupAt(100_000))
+                .isEqualTo(List.copyOf(outcome.history().groups.values()).get(0));
+    }
+
     /** A known limit of direct probes. */
     @Test
     void theLastHeartbeatsOfAMemberThatEndedYoungAttractRequestsAfterAPartition() {
@@ -223,7 +241,17 @@ class ExemptionScenarioTest {
 
     @Test
     void aPairRecoversWhileThePromotionOfItsSecondVoterIsUncommitted() {
-        Scenario joining = Scenario.of(1, 2, Seeds.ALL)
+        Outcome outcome = passes(beforePromotion(Seeds.ALL, 0).kill(2).start(2), Checker.SUCCESSION);
+
+        List<Group> groups = List.copyOf(outcome.history().groups.values());
+        assertThat(groups).hasSize(2);
+        assertThat(isChanging(groups.get(0).votersAt(groups.get(1).born))).isTrue();
+        assertThat(outcome.verdict(Checker.LINEARIZABILITY).exempt()).isZero();
+    }
+
+    /** {@return a scenario of a pair that ends this long before member 1 promotes the restarted member 2} */
+    private static Scenario beforePromotion(Seeds seeds, long millis) {
+        Scenario joining = Scenario.of(1, 2, seeds)
                 .startAll()
                 .sleep(6_000)
                 .stop(2)
@@ -237,14 +265,7 @@ class ExemptionScenarioTest {
                 .mapToDouble(Map.Entry::getKey)
                 .findFirst()
                 .orElseThrow();
-
-        Outcome outcome =
-                passes(joining.sleep((long) (promoted - started)).kill(2).start(2), Checker.SUCCESSION);
-
-        List<Group> groups = List.copyOf(outcome.history().groups.values());
-        assertThat(groups).hasSize(2);
-        assertThat(isChanging(groups.get(0).votersAt(groups.get(1).born))).isTrue();
-        assertThat(outcome.verdict(Checker.LINEARIZABILITY).exempt()).isZero();
+        return joining.sleep((long) (promoted - started) - millis);
     }
 
     private static boolean isChanging(Group.Voters voters) {

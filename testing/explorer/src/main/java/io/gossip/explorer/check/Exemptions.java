@@ -46,8 +46,6 @@ public final class Exemptions {
         LATE_HEARTBEATS,
         /** The earlier group of two voters had lost one of them before it ever had a leader, so it had no data. */
         NEVER_LED,
-        /** The member had a copy of a group that had lost its quorum for good, and kept it for the operator's choice. */
-        STRANDED,
         /** An operation needs the event loop of its node. This never excuses two holders. */
         NODE_STALLED,
         /** A member could not catch up after a pause, or after a step of its wall clock, which looks like a suspend. */

@@ -86,9 +86,6 @@ final class Groups {
         }
         for (Group group : history.groups.values()) {
             if (hasMajority(group, member, from, to)) {
-                if (isStranded(member, group, to)) {
-                    return Reason.STRANDED;
-                }
                 if (!group.has(member, from)
                         && group.votersAt(from).all().stream()
                                 .anyMatch(voter -> joins.areStrangers(member, voter, from))) {
@@ -99,16 +96,6 @@ final class Groups {
             }
         }
         return Reason.NO_MAJORITY;
-    }
-
-    /** A learner can have the last copy of a group. It must follow a restart, but not a bootstrap, which knew nothing of its data. */
-    private static boolean isStranded(Life member, Group working, double time) {
-        Group own = member.groupAt(time);
-        return own != null
-                && !own.equals(working)
-                && working.parent == null
-                && own.copied.containsKey(member)
-                && isLost(own, time);
     }
 
     private boolean isLeaderImpaired(Life member, Group.Voters voters, double from, double to) {

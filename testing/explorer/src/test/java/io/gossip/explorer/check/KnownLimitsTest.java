@@ -126,18 +126,6 @@ class KnownLimitsTest extends ForgedHistory {
     }
 
     @Test
-    void aLearnerStaysOutOfANewGroupOnlyIfItHasACopyOfTheLostOne() {
-        Life learner = start(4, 10);
-        learner.groups.put(11_000.0, first);
-        List.of(one, two, three).forEach(voter -> end(voter, 20, Ending.CRASHED));
-        found("second", 100, null, start(5, 30), start(6, 30));
-        fail(learner, 150, MAP_PUT, "value");
-        assertFails(Checker.AVAILABILITY);
-        first.copied.put(learner, 19_000.0);
-        assertExcused(Checker.AVAILABILITY, Reason.STRANDED);
-    }
-
-    @Test
     void anElectionOutlastsALockRequestOnlyAfterTwoFalseAlarmsAndWithTheSetting() {
         two.options.setDefaults("0.7");
         end(one, 50, Ending.CRASHED);
