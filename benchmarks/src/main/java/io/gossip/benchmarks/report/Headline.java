@@ -26,8 +26,12 @@ record Headline(String label, String anchor, String otherSystem, String ours, St
                     "Expected " + FIELDS + " tab-separated fields that end with 'higher' or 'lower': " + line);
         }
         RecordedResult result = results.apply(fields[2]);
-        String ours = result.cell(fields[3], fields[4]);
-        String theirs = result.cell(fields[3], fields[5]);
+        String unit = result.unit(fields[3])
+                .filter(UNITS::containsKey)
+                .map(" "::concat)
+                .orElse("");
+        String ours = result.cell(fields[3], fields[4]) + unit;
+        String theirs = result.cell(fields[3], fields[5]) + unit;
         double ratio = value(ours) / value(theirs);
         return new Headline(
                 fields[0], fields[1], fields[5], ours, theirs, fields[6].equals("higher") ? ratio : 1 / ratio);

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -95,6 +96,11 @@ record RecordedResult(String name, Map<String, String> header, List<String> tabl
                 .findFirst()
                 .orElseThrow(() -> missing("row", row))
                 .get(column);
+    }
+
+    /** Returns the unit of a row, if the table has a column for units. */
+    Optional<String> unit(String row) {
+        return cells(table.get(0)).contains("unit") ? Optional.of(cell(row, "unit")) : Optional.empty();
     }
 
     private String field(String field) {

@@ -27,6 +27,7 @@ record RunSettings(
         int idleSeconds,
         int idleMaps,
         int idleAgeSeconds,
+        int runs,
         int turns,
         int writeEvery,
         int joins,
@@ -73,6 +74,7 @@ record RunSettings(
                 takeNumber(options, "--idle", 10, 0, MAX_SECONDS),
                 takeNumber(options, "--idle-maps", 0, 0, Integer.MAX_VALUE),
                 takeNumber(options, "--idle-age", 0, 0, MAX_SECONDS),
+                takeNumber(options, "--runs", 1, 1, 100),
                 takeNumber(options, "--turns", 0, 0, MAX_SECONDS),
                 takeNumber(options, "--write-every", 0, 0, 100),
                 takeNumber(options, "--joins", 3, 0, MAX_JOINS),
@@ -80,6 +82,10 @@ record RunSettings(
                 Path.of(take(options, "--raw", BenchmarkPaths.DEFAULT_RAW.toString())));
         if (!options.isEmpty()) {
             throw new IllegalArgumentException("unknown options " + options.keySet());
+        }
+        if (settings.runs() > 1
+                && settings.turns() + settings.writeEvery() + settings.idleMaps() + settings.idleAgeSeconds() > 0) {
+            throw new IllegalArgumentException("--runs excludes --turns, --write-every, --idle-maps and --idle-age");
         }
         if (settings.turns() > 0 && settings.measuredSeconds() == 0) {
             throw new IllegalArgumentException("--turns needs --seconds of at least 1");

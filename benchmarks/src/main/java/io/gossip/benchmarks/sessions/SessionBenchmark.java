@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Measures each side in turn, appends a JSON line for each to the raw file, and prints the table. */
 public final class SessionBenchmark {
@@ -75,14 +77,16 @@ public final class SessionBenchmark {
                 .put("runStarted", Instant.now().toString())
                 .put("settings", settings.toJson())
                 .put("machine", MachineInfo.describe());
-        List<SideResult> results = new ArrayList<>();
-        for (Side side : settings.sides()) {
-            SideResult result = SideRun.measure(side, settings);
-            results.add(result);
-            append(settings, result.toJson().mergeIn(run).encode() + "\n");
-            result.failures().forEach(failure -> System.err.println(result.title() + " failed: " + failure));
+        Map<Side, List<SideResult>> results = new LinkedHashMap<>();
+        for (int i = 0; i < settings.runs(); i++) {
+            for (Side side : settings.sides()) {
+                SideResult result = SideRun.measure(side, settings);
+                results.computeIfAbsent(side, first -> new ArrayList<>()).add(result);
+                append(settings, result.toJson().mergeIn(run).encode() + "\n");
+                result.failures().forEach(failure -> System.err.println(result.title() + " failed: " + failure));
+            }
         }
-        return results;
+        return results.values().stream().map(SideResult::summary).toList();
     }
 
     private static void append(RunSettings settings, String text) throws IOException {

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.benchmarks.sessions;
 
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 
 /** A measured quantity: a row of the table and a field of the JSON line. */
@@ -65,6 +68,20 @@ enum SessionMetric {
 
     Better better() {
         return better;
+    }
+
+    /** Returns the figure of several runs. It is their median, except where that would hide a fault of one run. */
+    double summary(List<Double> runs) {
+        if (EnumSet.of(ERRORS, SESSIONS_NOT_FOUND, UPDATES_LOST, JOIN_LAGGING, JOINS)
+                .contains(this)) {
+            return runs.stream().mapToDouble(Double::doubleValue).sum();
+        }
+        return this == ENTRIES || this == JOIN_ENTRIES ? Collections.min(runs) : median(runs);
+    }
+
+    static double median(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 
     String format(double value) {

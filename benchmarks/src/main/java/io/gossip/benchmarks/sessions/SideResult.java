@@ -23,6 +23,20 @@ final class SideResult {
         this.title = title;
     }
 
+    /** Combines the runs of one side, and keeps all their failures. */
+    static SideResult summary(List<SideResult> runs) {
+        SideResult summary = new SideResult(runs.get(0).side, runs.get(0).title);
+        runs.forEach(run -> summary.failures.addAll(run.failures));
+        for (SessionMetric metric : SessionMetric.values()) {
+            List<Double> values =
+                    runs.stream().flatMap(run -> run.get(metric).stream()).toList();
+            if (!values.isEmpty()) {
+                summary.put(metric, metric.summary(values));
+            }
+        }
+        return summary;
+    }
+
     Side side() {
         return side;
     }

@@ -177,7 +177,7 @@ final class SideRun {
             worker.awaitReady();
             seconds.add(secondsSince(begin));
             if (seconds.size() == settings.joins()) {
-                result.put(metric, median(seconds));
+                result.put(metric, SessionMetric.median(seconds));
                 result.putDetail(metric.field(), seconds);
                 return worker;
             }
@@ -337,17 +337,17 @@ final class SideRun {
             SessionServerProcess member = cluster.startMember();
             member.awaitReady();
             ready.add(secondsSince(joinStart));
-            result.put(SessionMetric.JOIN_TIME, median(ready));
+            result.put(SessionMetric.JOIN_TIME, SessionMetric.median(ready));
             result.put(SessionMetric.JOINS, ready.size());
 
             if (member.storedVisits(sessionIds.get(0).subList(0, 1)) == 0) {
                 result.addFailure("a new member did not find an existing session");
             }
             firstRead.add(secondsSince(joinStart));
-            result.put(SessionMetric.FIRST_READ_TIME, median(firstRead));
+            result.put(SessionMetric.FIRST_READ_TIME, SessionMetric.median(firstRead));
             deadline.pollUntil(Duration.ofMillis(100), member::hasMigrated);
             migrated.add(secondsSince(joinStart));
-            result.put(SessionMetric.MIGRATION_TIME, median(migrated));
+            result.put(SessionMetric.MIGRATION_TIME, SessionMetric.median(migrated));
             endProbes();
             entries.add(member.entries());
             putEntries(SessionMetric.JOIN_ENTRIES, "a new member", entries);
@@ -393,10 +393,5 @@ final class SideRun {
 
     private static double mean(List<Double> values) {
         return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
-    }
-
-    private static double median(List<Double> values) {
-        List<Double> sorted = values.stream().sorted().toList();
-        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 }

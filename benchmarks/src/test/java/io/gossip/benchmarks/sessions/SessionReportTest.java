@@ -40,6 +40,20 @@ class SessionReportTest {
                 .doesNotContain("goal");
     }
 
+    @Test
+    void severalRunsGiveMediansButHideNoFault() {
+        List<SideResult> runs = List.of(gossip, result(Side.GOSSIP, 1_000, 1), result(Side.GOSSIP, 11_000, 9));
+        runs.forEach(run -> run.put(SessionMetric.ERRORS, 0));
+        gossip.put(SessionMetric.ERRORS, 3);
+        gossip.addFailure("3 requests failed");
+
+        SideResult summary = SideResult.summary(runs);
+
+        assertThat(summary.get(SessionMetric.REQUEST_RATE)).contains(11_000.0);
+        assertThat(summary.get(SessionMetric.ERRORS)).contains(3.0);
+        assertThat(summary.failures()).containsExactly("3 requests failed");
+    }
+
     private static SideResult result(Side side, double requestsPerSecond, double joinSeconds) {
         SideResult result = new SideResult(side, side.id());
         result.put(SessionMetric.REQUEST_RATE, requestsPerSecond);
