@@ -4,12 +4,10 @@ package io.gossip.cluster.internal.eventbus;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
-import io.gossip.core.internal.table.Pause;
+import io.gossip.core.internal.table.Status;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -29,7 +27,6 @@ public final class EventBusReconnectTrigger {
     private final Consumer<String> reconnect;
     private final BiConsumer<String, Optional<String>> write;
     private final Map<NodeIdentity, Integer> failureCounts = new HashMap<>();
-    private final Set<NodeIdentity> longPaused = new HashSet<>();
 
     /**
      * Creates a trigger.
@@ -51,21 +48,15 @@ public final class EventBusReconnectTrigger {
     public void changed(MemberEvent event) {
         NodeIdentity member = event.member().identity();
         // A pause leaves the connection intact, and the member's publications wait in it.
-        if (event instanceof MemberEvent.StateChanged && event.member().pause() == Pause.LONG) {
-            longPaused.add(member);
-            return;
-        }
-        boolean wasPaused = event instanceof MemberEvent.StateChanged && longPaused.remove(member);
         if (event instanceof MemberEvent.StateChanged state
-                && (state.wasLive() || wasPaused)
-                && !state.member().isLive()
-                && !state.member().hasLeft()) {
+                && state.before().isLiveOrPaused()
+                && state.member().status() == Status.DEAD) {
             failureCounts.merge(member, 1, Integer::sum);
             reconnect.accept(
                     EventBusReservedKeys.nodeId(member)); // its requests may arrive again before its heartbeats do
         } else if (event instanceof MemberEvent.StateChanged state
                 && state.becameLive()
-                && !wasPaused
+                && state.before() != Status.LONG_PAUSED
                 && failureCounts.containsKey(member)) {
             reconnect.accept(EventBusReservedKeys.nodeId(member));
             write.accept(key(member), Optional.of(String.valueOf(failureCounts.get(member))));

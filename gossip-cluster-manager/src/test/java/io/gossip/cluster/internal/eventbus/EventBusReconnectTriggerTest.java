@@ -8,6 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.Pause;
 import io.gossip.core.state.KeyChange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +52,22 @@ class EventBusReconnectTriggerTest {
                 .changed(new MemberEvent.KeysChanged(members.self(), false, changes, List.of()));
 
         assertThat(reconnected).containsExactly("b@1", "a@1");
+    }
+
+    @Test
+    void keepsTheConnectionThroughALongPauseUnlessItEndsInDeath() {
+        changeAtOne(new ClusterEvent.MemberAlive(two));
+        changeAtOne(new ClusterEvent.MemberDead(two));
+        changeAtOne(new ClusterEvent.MemberAlive(two));
+        reconnected.clear();
+
+        for (Pause pause : List.of(Pause.SHORT, Pause.LONG, Pause.NONE, Pause.LONG)) {
+            members.setPause(two, pause, 0).forEach(atOne::changed);
+        }
+        assertThat(reconnected).isEmpty();
+
+        changeAtOne(new ClusterEvent.MemberDead(two));
+        assertThat(reconnected).containsExactly("b@1");
     }
 
     @Test

@@ -18,16 +18,16 @@ public sealed interface MemberEvent {
     /**
      * The member was listed, became live, was declared dead, left, or changed its {@link Pause}.
      *
-     * @param wasLive whether it was live just before
+     * @param before its status just before
      * @param wasEverLive whether it had been live at any time before
      */
-    record StateChanged(Member member, boolean wasLive, boolean wasEverLive) implements MemberEvent {
+    record StateChanged(Member member, Status before, boolean wasEverLive) implements MemberEvent {
         public boolean becameLive() {
-            return !wasLive && member.isLive();
+            return !before.isLive() && member.isLive();
         }
 
         public boolean ceasedToBeLive() {
-            return wasLive && !member.isLive();
+            return before.isLive() && !member.isLive();
         }
     }
 

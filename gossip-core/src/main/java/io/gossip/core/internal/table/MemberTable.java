@@ -8,7 +8,6 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
-import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.identity.Utf8;
@@ -67,7 +66,7 @@ public final class MemberTable {
     public MemberTable(NodeIdentity self, Predicate<String> isGeneratedId, long nowNanos) {
         this.isGeneratedId = isGeneratedId;
         this.self = list(self, nowNanos);
-        setState(this.self, MemberState.LIVE, nowNanos);
+        setState(this.self, Status.RUNNING, nowNanos);
     }
 
     /** {@return this node, which is always live} */
@@ -185,19 +184,16 @@ public final class MemberTable {
         if (event instanceof ClusterEvent.KeysChanged keys) {
             return keysChanged(member, keys);
         }
-        if (!(event instanceof ClusterEvent.MemberAlive)) { // a snapshot repeats that a paused member is live
-            member.pause = Pause.NONE;
-        }
         if (event instanceof ClusterEvent.MemberRemoved) {
-            setState(member, member.hasLeft() ? MemberState.LEFT : MemberState.DEAD, nowNanos);
+            setState(member, member.hasLeft() ? Status.LEFT : Status.DEAD, nowNanos);
             remove(member);
             return new MemberEvent.Removed(member);
         }
-        MemberEvent changed = new MemberEvent.StateChanged(member, member.isLive(), member.wasEverLive);
+        MemberEvent changed = new MemberEvent.StateChanged(member, member.status, member.wasEverLive);
         if (event instanceof ClusterEvent.MemberAlive || member.equals(self)) {
-            setLive(member, nowNanos);
+            setState(member, Status.of(member.pause()), nowNanos); // a snapshot repeats that a paused member is live
         } else {
-            setState(member, event instanceof ClusterEvent.MemberLeft ? MemberState.LEFT : MemberState.DEAD, nowNanos);
+            setState(member, event instanceof ClusterEvent.MemberLeft ? Status.LEFT : Status.DEAD, nowNanos);
         }
         return changed;
     }
@@ -205,18 +201,13 @@ public final class MemberTable {
     /** Sets the pause of a member that the engine lists as live, and returns an event if that is a change. */
     public List<MemberEvent> setPause(NodeIdentity identity, Pause pause, long nowNanos) {
         Member member = find(identity);
-        if (member == null || !member.isLiveOrPaused() || member.pause == pause) {
+        if (member == null || !member.isLiveOrPaused() || member.pause() == pause) {
             return List.of();
         }
-        MemberEvent changed = new MemberEvent.StateChanged(member, member.isLive(), true);
-        member.pause = pause;
-        setLive(member, nowNanos);
+        MemberEvent changed = new MemberEvent.StateChanged(member, member.status, true);
+        setState(member, Status.of(pause), nowNanos);
         conclude();
         return List.of(changed);
-    }
-
-    private void setLive(Member member, long nowNanos) {
-        setState(member, member.pause == Pause.LONG ? MemberState.DEAD : MemberState.LIVE, nowNanos);
     }
 
     private MemberEvent keysChanged(Member member, ClusterEvent.KeysChanged keys) {
@@ -258,8 +249,8 @@ public final class MemberTable {
         }
     }
 
-    private void setState(Member member, MemberState state, long nowNanos) {
-        boolean isLive = state == MemberState.LIVE;
+    private void setState(Member member, Status status, long nowNanos) {
+        boolean isLive = status.isLive();
         if (isLive != member.isLive()) {
             liveCount += isLive ? 1 : -1;
             if (member.isLite) {
@@ -273,7 +264,7 @@ public final class MemberTable {
             member.wasFoundGone = false;
             touchReported(member);
         }
-        member.state = state;
+        member.status = status;
         touch(member);
     }
 
