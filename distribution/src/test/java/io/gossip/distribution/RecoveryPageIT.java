@@ -207,14 +207,12 @@ class RecoveryPageIT {
         running.values().forEach(survivor -> awaitDeaths(survivor.node, crashed));
     }
 
-    /** The life line leaves a crash with doubtful evidence, such as a reset, to the failure detector. */
+    /** The phi threshold is so high that only the life line can detect them. */
     private static void awaitDeaths(GossipNode survivor, List<Member> crashed) {
-        result(survivor.reconfigure(survivor.options().setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD)));
         for (Member member : crashed) {
             Waiting.untilPasses(
                     TIMEOUT, () -> assertThat(result(survivor.liveNodes())).doesNotContain(member.node.self()));
         }
-        result(survivor.reconfigure(survivor.options().setPhiThreshold(1_000)));
     }
 
     private void loseWithDisk(int... members) {

@@ -23,7 +23,8 @@ import io.gossip.transport.internal.discovery.SecretMismatches;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.NodeActivityLogger;
-import io.gossip.transport.internal.liveness.ResumeCheck;
+import io.gossip.transport.internal.liveness.ProbeTimes;
+import io.gossip.transport.internal.liveness.Prober;
 import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -92,7 +93,7 @@ final class EngineDriver {
     private final ApplicationListenerDispatcher listeners;
     private final @Nullable NodeStateRecorder persistence;
     private final @Nullable TcpConnectionCrashDetector liveness;
-    private final ResumeCheck resumeCheck;
+    private final Prober prober;
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
     private final NodeActivityLogger log;
@@ -100,6 +101,7 @@ final class EngineDriver {
     private final LoopWatch.Pulse roundPulse;
     private final Promise<Void> ended = Promise.promise();
     private volatile GossipNodeOptions options; // the object is never modified once assigned
+    private ProbeTimes probeTimes;
     private Phase phase = Phase.RUNNING;
     private Future<Void> lastSent = DONE;
     private final CancellableTimerGroup timers;
@@ -107,8 +109,8 @@ final class EngineDriver {
     private long nextId;
 
     /**
-     * Creates a driver. {@code persistence} is null without a store, and {@code livenessPort} without liveness
-     * connections. {@code isAddressFromRoutes} says whether a restart would choose the address again.
+     * Creates a driver. {@code persistence} is null without a store, and {@code peerPort} without a peer
+     * port. {@code isAddressFromRoutes} says whether a restart would choose the address again.
      */
     EngineDriver(
             NodeEventLoopContext context,
@@ -120,7 +122,7 @@ final class EngineDriver {
             List<GossipAddress> localRange,
             RandomGenerator jitter,
             @Nullable NodeStateRecorder persistence,
-            @Nullable PeerPortConnectionManager livenessPort,
+            @Nullable PeerPortConnectionManager peerPort,
             boolean isAddressFromRoutes,
             Logger logger) {
         this.context = context;
@@ -136,11 +138,13 @@ final class EngineDriver {
         this.members = members;
         this.timers = new CancellableTimerGroup(context);
         this.persistence = persistence;
-        this.liveness = livenessPort == null
+        this.probeTimes = probeTimes(options, environment);
+        LivenessActions actions = new LivenessActions();
+        this.prober = new Prober(members, peerPort, context, environment::nanoTime, actions);
+        this.liveness = peerPort == null || !options.isLifeLine()
                 ? null
                 : new TcpConnectionCrashDetector(
-                        members, livenessPort, context, environment::nanoTime, jitter, new LivenessActions());
-        this.resumeCheck = new ResumeCheck(members, livenessPort, context, new LivenessActions(), engine::heartbeat);
+                        members, peerPort, context, environment::nanoTime, jitter, prober, actions);
         this.logger = logger;
         this.health = newHealth(isAddressFromRoutes);
         this.roundPulse = health.loop().add(FIRST_LOOKUP_MILLIS);
@@ -164,6 +168,18 @@ final class EngineDriver {
         return new NodeHealth(
                 new LoopWatch(environment::nanoTime, context::hasEnded, readerTimers, logger),
                 new AddressWatch(environment, address, isAddressFromRoutes, logger));
+    }
+
+    private static ProbeTimes probeTimes(GossipNodeOptions options, Environment environment) {
+        return new ProbeTimes(
+                options.getGossipIntervalMillis(),
+                options.effectiveSilenceTimeoutMillis(),
+                options.getPauseTimeout().toMillis(),
+                environment.refusalDelayMillis());
+    }
+
+    Future<Boolean> hasSuccessor(NodeIdentity member) {
+        return prober.hasSuccessor(member);
     }
 
     NodeHealth health() {
@@ -255,10 +271,7 @@ final class EngineDriver {
 
     private void received(Datagram datagram) {
         handle(new Input.Received(datagram.bytes(), datagram.source()));
-        resumeCheck.datagramReceived();
-        if (liveness != null) {
-            liveness.datagramReceived(datagram.source());
-        }
+        prober.datagramReceived(datagram.source());
         List<GossipAddress> foreign = engine.takeForeignAddresses();
         if (!foreign.isEmpty()) {
             checkForeign(foreign);
@@ -285,13 +298,11 @@ final class EngineDriver {
 
     private void round() {
         long startNanos = environment.nanoTime();
-        resumeCheck.roundBegan(startNanos);
+        prober.roundBegan(startNanos);
         handle(new Input.RoundDue());
         rounds.next(engine.nextRoundNanos());
         roundPulse.beat(maxRoundGapMillis());
-        if (liveness != null) {
-            liveness.roundEnded();
-        }
+        prober.roundEnded();
         if (persistence != null) {
             persistence.roundDone().forEach(peer -> contact(peer.address(), peer.nodeId()));
         }
@@ -324,8 +335,8 @@ final class EngineDriver {
                 : persistence.stored(step.wroteKeys(), configured).map(step.value());
     }
 
-    /** Carries out the requests of the crash detector. */
-    private final class LivenessActions implements TcpConnectionCrashDetector.Node {
+    /** Carries out the requests of the prober and the life line. */
+    private final class LivenessActions implements Prober.Node {
         @Override
         public void sendSyn(GossipAddress member) {
             contact(member, null);
@@ -352,13 +363,8 @@ final class EngineDriver {
         }
 
         @Override
-        public long silenceTimeoutMillis() {
-            return options.effectiveSilenceTimeoutMillis();
-        }
-
-        @Override
-        public long pauseTimeoutMillis() {
-            return options.getPauseTimeout().toMillis();
+        public long heartbeat(NodeIdentity member) {
+            return engine.heartbeat(member);
         }
 
         @Override
@@ -387,8 +393,8 @@ final class EngineDriver {
         }
 
         @Override
-        public long gossipIntervalMillis() {
-            return options.getGossipIntervalMillis();
+        public ProbeTimes times() {
+            return probeTimes;
         }
     }
 
@@ -594,7 +600,7 @@ final class EngineDriver {
     Future<Void> close() {
         if (phase == Phase.RUNNING) {
             phase = Phase.LEAVING;
-            resumeCheck.stop();
+            prober.cancelResume();
             health.close();
             rounds.stop();
             seeds.stop();
@@ -631,13 +637,13 @@ final class EngineDriver {
 
     private void stop() {
         if (phase != Phase.STOPPED) {
+            prober.stop();
             if (liveness != null) {
                 liveness.stop(phase == Phase.LEAVING);
             }
             phase = Phase.STOPPED;
             health.close();
             timers.cancelAll();
-            resumeCheck.stop();
             pendingAcks
                     .values()
                     .forEach(waiting -> waiting.fail(new IllegalStateException(
@@ -676,6 +682,7 @@ final class EngineDriver {
         if (!applied.isEmpty()) {
             perform(engine.handle(new Input.Reconfigured(change.config()), environment.nanoTime()));
             options = change.options();
+            probeTimes = probeTimes(options, environment);
             socket.reconfigured(options);
             rounds.interval(options.getGossipIntervalMillis());
             roundPulse.beat(Math.max(maxRoundGapMillis(), FIRST_LOOKUP_MILLIS)); // the first round may be pending

@@ -18,7 +18,6 @@ import io.gossip.core.state.NodeSnapshot;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.Handover;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.internal.liveness.SuccessorCheck;
 import io.gossip.transport.internal.node.Mailbox;
 import io.gossip.transport.internal.node.NodeHealth;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -705,9 +704,7 @@ public final class GossipNode {
 
         @Override
         public Future<Boolean> hasSuccessor(NodeIdentity member) {
-            return invoker.whileRunning(() -> port == null
-                    ? Future.succeededFuture(false)
-                    : SuccessorCheck.run(member, members(), port, context));
+            return invoker.whileRunning(() -> driver.hasSuccessor(member));
         }
 
         @Override

@@ -341,7 +341,6 @@ final class NodeStarter {
                 options.getSeedRefreshMillis());
         seeds.watch(found -> addresses.recheck(
                 engine.config().self().gossipAddress(), found, warning -> logger.log(Level.WARNING, warning)));
-        PeerPortConnectionManager livenessPort = options.isLifeLine() ? port : null;
         EngineDriver driver = new EngineDriver(
                 context,
                 options,
@@ -352,7 +351,7 @@ final class NodeStarter {
                 addresses.localRange(),
                 random.split(),
                 memory,
-                livenessPort,
+                port,
                 addresses.isFromRoutes(),
                 logger);
         if (port != null) {
@@ -374,7 +373,7 @@ final class NodeStarter {
                         "Using the slower Java implementation of zstd, because the native one cannot be loaded: "
                                 + reason));
         driver.begin(addressHints.isClusterManager());
-        if (port != null && livenessPort == null) { // otherwise the crash detector announces it
+        if (port != null && port == null) { // otherwise the crash detector announces it
             driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
         }
         if (!addressHints.isClusterManager()) {

@@ -132,6 +132,41 @@ class ArchitectureTest {
                         member.getAllInvolvedRawTypes().stream().anyMatch(type -> type.isEquivalentTo(Class.class)));
     }
 
+    @Test
+    void onlyTheProberProbesASilentMember() {
+        assertThat(usersOf("PeerPortConnectionHandle", "knock", "probe")).containsOnly("Prober");
+        assertThat(usersOf("PeerPortConnectionManager", "knock", "probe")).isEmpty();
+        assertThat(usersOf("Prober", "sendSyn", "excuse", "setPause", "unreachable"))
+                .containsOnly("Prober");
+        // The connection answers the question.
+        assertThat(usersOf("PeerIdentityFrame", "IDENTIFY"))
+                .containsOnly("Prober", "NettyPeerPortConnection", "PeerIdentityFrame");
+    }
+
+    @Test
+    void onlyTheSuspectJudgesASilentMemberAndItHasNoTimerOrSocket() {
+        assertThat(TRANSPORT.get(ROOT + ".internal.liveness.Suspect$Step").getConstructorCallsToSelf())
+                .extracting(call -> topLevelName(call.getOriginOwner()))
+                .containsOnly("Suspect");
+        assertThat(TRANSPORT.stream()
+                        .filter(type -> topLevelName(type).equals("Suspect"))
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .map(use -> use.getTargetClass().getBaseComponentType())
+                        .filter(type -> type.getPackageName().startsWith("io."))
+                        .map(ArchitectureTest::topLevelName))
+                .containsOnly("Suspect", "ProbeTimes");
+    }
+
+    /** {@return the top-level classes that use these fields or methods of a top-level class, or of a type within it} */
+    private static Set<String> usersOf(String owner, String... members) {
+        return TRANSPORT.stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(use -> List.of(members).contains(use.getName())
+                        && topLevelName(use.getTargetOwner()).equals(owner))
+                .map(use -> topLevelName(use.getOriginOwner()))
+                .collect(Collectors.toSet());
+    }
+
     private static String topLevelName(JavaClass type) {
         return type.getEnclosingClass().map(ArchitectureTest::topLevelName).orElseGet(type::getSimpleName);
     }

@@ -31,6 +31,7 @@ public final class Machine {
     private final Map<Integer, Service> tcpServices = new HashMap<>();
 
     private final List<Service> blocked = new ArrayList<>();
+    private final List<Rejection> rejections = new ArrayList<>();
     private final List<Runnable> afterSuspend = new ArrayList<>();
 
     private List<InetAddress> addresses;
@@ -167,6 +168,19 @@ public final class Machine {
     public Runnable block(Service service) {
         blocked.add(service);
         return () -> blocked.remove(service);
+    }
+
+    private record Rejection(Machine client, Service service) {}
+
+    /** Answers a client's datagrams or new connections as a closed port does, and returns the action that removes this rule. */
+    public Runnable reject(Machine client, Service service) {
+        Rejection rule = new Rejection(client, service);
+        rejections.add(rule);
+        return () -> rejections.remove(rule);
+    }
+
+    boolean rejects(Machine client, Service service) {
+        return !rejections.isEmpty() && rejections.contains(new Rejection(client, service));
     }
 
     void listen(TcpListener listener) {

@@ -120,7 +120,7 @@ public final class TcpSocket {
             return;
         }
         TcpListener port = server.tcpPorts().get(remote.getPort());
-        if (port == null || !Machine.matches(port.local(), remote)) {
+        if (port == null || !Machine.matches(port.local(), remote) || server.rejects(machine, port.service())) {
             server.linkTo(machine).sendSegment(0, () -> {
                 if (!isConnected()) {
                     fail(new ConnectException("Connection refused"));

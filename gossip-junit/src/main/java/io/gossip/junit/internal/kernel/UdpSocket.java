@@ -57,7 +57,7 @@ public final class UdpSocket {
             return;
         }
         UdpSocket receiver = other.udpPorts().get(target.getPort());
-        if (receiver == null || !Machine.matches(receiver.local, target)) {
+        if (receiver == null || !Machine.matches(receiver.local, target) || other.rejects(machine, Service.GOSSIP)) {
             other.linkTo(machine).sendDatagram(0, () -> wasRefused = true);
         } else if (receiver.receivedBytes < RECEIVE_BUFFER_BYTES) {
             receiver.receivedBytes += datagram.bytes().length + OVERHEAD_BYTES;

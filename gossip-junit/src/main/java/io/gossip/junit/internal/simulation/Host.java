@@ -128,6 +128,13 @@ public final class Host {
         return simulation.begin("block the " + port + " port of " + name, machine.block(port.service()));
     }
 
+    /** Answers a client's datagrams or new connections for a kind of port as if that port were closed. */
+    public Fault reject(Host client, Port port) {
+        return simulation.begin(
+                "reject " + client.name + " at the " + port + " port of " + name,
+                machine.reject(client.machine, port.service()));
+    }
+
     /** Sets the wall clock forward, or back if the offset is negative. The end of the fault is a jump in the other direction. */
     public Fault jumpClock(Duration offset) {
         long millis = offset.toMillis();

@@ -6,7 +6,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
-import io.gossip.core.internal.table.Pause;
+import io.gossip.transport.internal.liveness.Suspect.Evidence;
 import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import io.gossip.transport.internal.timer.ExponentialBackoff;
@@ -30,9 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Detects crashed processes immediately. Each member keeps idle TCP connections to its two neighbours in identity
  * order, and accepts theirs. The operating system closes these connections when a process ends, whatever the cause.
  *
- * <p>A closed connection is not a proof, but only triggers the {@link CrashVerifier}. A member that confirms a crash
- * announces it in a reserved key. Every other member then runs its own check, and decides for itself. A lost machine closes
- * nothing, and is left to the {@link SilenceDetector}. Confined to the node's context.
+ * <p>A closed or refused connection is not a proof, but only evidence for the {@link Prober}. A member that confirms a crash
+ * announces it in a reserved key. Every other member then runs its own check, and decides for itself. Confined to the node's context.
  */
 public final class TcpConnectionCrashDetector {
     private static final long FIRST_RETRY_MILLIS = 100;
@@ -44,9 +43,6 @@ public final class TcpConnectionCrashDetector {
      */
     private static final long REVIEW_MILLIS = 10_000;
 
-    /** Far below the idle timeouts of firewalls, NAT and proxies, which start at some tens of seconds. */
-    static final long KEEP_ALIVE_MILLIS = 5_000;
-
     /** A connection is replaced if a keep-alive is unanswered for this long, because a firewall may have lost its state. */
     private static final long RESPONSE_MILLIS = 8_000;
 
@@ -56,49 +52,13 @@ public final class TcpConnectionCrashDetector {
     /** The maximum random delay before checking a reported crash, because all members connect to the same port. */
     private static final int MAX_JITTER_MILLIS = 20;
 
-    /** The actions that the detector requests from its node. */
-    public interface Node {
-        /** Sends a SYN to an address. */
-        void sendSyn(GossipAddress member);
-
-        /** Reports that the process of a member has ended. */
-        void gone(NodeIdentity member);
-
-        /** Writes a reserved key. */
-        void write(String key, String value);
-
-        /** Declares a member dead until its next heartbeat. */
-        void unreachable(NodeIdentity member);
-
-        /** {@return the time since the last heartbeat of a live member, as the failure detector counts it} */
-        long silenceMillis(NodeIdentity member);
-
-        /** {@return the time within which a lost machine is to be detected; 0 if that is turned off} */
-        long silenceTimeoutMillis();
-
-        long gossipIntervalMillis();
-
-        /** {@return the silence up to which a member may count as paused; 0 if that is turned off} */
-        long pauseTimeoutMillis();
-
-        /** {@return a member's phi divided by the threshold, or NaN} */
-        double suspicion(NodeIdentity member);
-
-        /** Keeps a member live, whatever its phi, until it has been silent for this long. */
-        void excuse(NodeIdentity member, long silenceMillis);
-
-        void setPause(NodeIdentity member, Pause pause);
-    }
-
     private final PeerPortConnectionHandle.Network network;
     private final TimerScheduler timers;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
-    private final Node node;
+    private final Prober.Node node;
     private final LivenessRing ring;
-    private final CrashVerifier verifier;
-    private final SilenceReports silenceReports;
-    private final SilenceDetector silence;
+    private final Prober prober;
     private final Deque<String> reportedCrashes = new ArrayDeque<>();
     private final Set<Incoming> incoming = new LinkedHashSet<>();
     private final Map<NodeIdentity, Outgoing> outgoing = new HashMap<>();
@@ -112,18 +72,16 @@ public final class TcpConnectionCrashDetector {
             TimerScheduler timers,
             LongSupplier nanoTime,
             RandomGenerator random,
-            Node node) {
+            Prober prober,
+            Prober.Node node) {
         this.network = network;
         this.timers = timers;
         this.nanoTime = nanoTime;
         this.random = random;
         this.node = node;
         this.ring = new LivenessRing(members);
-        this.verifier =
-                new CrashVerifier(network, timers, nanoTime, ring, node::sendSyn, this::isConnected, this::gone);
-        this.silenceReports =
-                new SilenceReports(members, ring, timers, names -> node.write(ReservedKeys.SILENT, names));
-        this.silence = new SilenceDetector(network, timers, nanoTime, ring, silenceReports, node, this::keepAliveNow);
+        this.prober = prober;
+        prober.attach(new Connections());
     }
 
     /** Starts to accept connections, and announces the port. */
@@ -139,13 +97,12 @@ public final class TcpConnectionCrashDetector {
                                 event.concerns(ReservedKeys.LIFE_LINE, ReservedKeys.GONE, ReservedKeys.SILENT))) {
             return;
         }
-        silenceReports.changed(events);
         withdrawRefutedReports(events);
         events.stream()
                 .flatMap(event -> Stream.concat(ring.reportedCrashes(event), ring.displaced(event)))
                 .distinct()
-                .forEach(suspect ->
-                        timers.setTimer(1 + random.nextInt(MAX_JITTER_MILLIS), () -> verify(suspect, false)));
+                .forEach(suspect -> timers.setTimer(
+                        1 + random.nextInt(MAX_JITTER_MILLIS), () -> prober.tell(suspect, Evidence.CRASH_REPORTED)));
         Set<NodeIdentity> neighbours = ring.neighbours();
         outgoing.values().removeIf(link -> {
             boolean isObsolete = !neighbours.contains(link.neighbour);
@@ -157,14 +114,7 @@ public final class TcpConnectionCrashDetector {
         for (NodeIdentity neighbour : neighbours) {
             outgoing.computeIfAbsent(neighbour, added -> new Outgoing(added, neighbourJustCrashed));
         }
-        silence.watch(neighbours);
-    }
-
-    private void keepAliveNow(NodeIdentity neighbour) {
-        Outgoing link = outgoing.get(neighbour);
-        if (link != null && link.isIdle) {
-            link.keepAlive();
-        }
+        prober.watch(neighbours, events);
     }
 
     /** A false report would otherwise make the next partition of that member look like its end. */
@@ -179,36 +129,17 @@ public final class TcpConnectionCrashDetector {
         }
     }
 
-    /** Looks for paused members that nobody has reported. */
-    public void roundEnded() {
-        silence.roundEnded();
-    }
-
-    /** Records that a datagram has arrived from an address. */
-    public void datagramReceived(GossipAddress source) {
-        verifier.datagramReceived(source);
-        silence.datagramReceived();
-    }
-
     /** Checks a member at whose address an unknown node has responded, so that the bus stops sending there. */
     public void mayBeReplaced(NodeIdentity member) {
-        verify(member, true);
+        prober.tell(member, Evidence.LINE_CLOSED);
     }
 
     /** Closes all connections: with a release frame after a graceful leave, and otherwise as a crash would. */
     public void stop(boolean hasLeft) {
         isStopped = true;
         network.close();
-        verifier.stop();
-        silence.stop();
         outgoing.values().forEach(link -> link.stop(hasLeft));
         incoming.forEach(accepted -> accepted.stop(hasLeft));
-    }
-
-    private void verify(NodeIdentity member, boolean witnessed) {
-        if (!isStopped) {
-            verifier.begin(member, witnessed);
-        }
     }
 
     /** A connection without recent keep-alives proves nothing, because its end may have gone unnoticed. */
@@ -216,18 +147,41 @@ public final class TcpConnectionCrashDetector {
         return incoming.stream().anyMatch(accepted -> Objects.equals(member, accepted.other) && accepted.isInUse());
     }
 
-    private void gone(NodeIdentity member, boolean witnessed) {
-        // Several members may have crashed together. If the next neighbour refuses too, a firewall is not the likely
-        // cause.
-        neighbourJustCrashed = outgoing.containsKey(member);
-        node.gone(member);
-        neighbourJustCrashed = false;
-        if (witnessed) {
-            reportedCrashes.addFirst(member.toString());
-            if (reportedCrashes.size() > MemberTable.MAX_REPORTED) {
-                reportedCrashes.removeLast();
+    private final class Connections implements Prober.LifeLine {
+        @Override
+        public void keepAliveNow(NodeIdentity neighbour) {
+            Outgoing link = outgoing.get(neighbour);
+            if (link != null && link.isIdle) {
+                link.keepAlive();
             }
-            node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));
+        }
+
+        @Override
+        public Suspect.Line incomingLine(NodeIdentity member) {
+            if (isConnected(member)) {
+                return Suspect.Line.IN_USE;
+            }
+            boolean isOpen = incoming.stream().anyMatch(accepted -> Objects.equals(member, accepted.other));
+            return isOpen ? Suspect.Line.IDLE : Suspect.Line.NONE;
+        }
+
+        @Override
+        public void gone(NodeIdentity member, Suspect.Cause cause) {
+            // Several members may have crashed together. If the next neighbour refuses too, a firewall is not the
+            // likely
+            // cause, unless this one has refused all along.
+            Outgoing link = outgoing.get(member);
+            neighbourJustCrashed = link != null && link.mayHaveBeenOpen && cause != Suspect.Cause.REFUSED;
+            node.gone(member);
+            neighbourJustCrashed = false;
+            if (cause != Suspect.Cause.REPORTED) {
+                reportedCrashes.remove(member.toString());
+                reportedCrashes.addFirst(member.toString());
+                if (reportedCrashes.size() > MemberTable.MAX_REPORTED) {
+                    reportedCrashes.removeLast();
+                }
+                node.write(ReservedKeys.GONE, String.join("\n", reportedCrashes));
+            }
         }
     }
 
@@ -244,6 +198,10 @@ public final class TcpConnectionCrashDetector {
         final NodeIdentity neighbour;
         private final ExponentialBackoff backoff = new ExponentialBackoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
         private boolean suspectsOnRefusedConnect;
+        /** False while a firewall may have rejected every attempt. */
+        private boolean mayHaveBeenOpen;
+        /** A neighbour that has left refuses connections, and the news of its leave may still be on its way. */
+        private boolean wasReleased;
         /** Whether the connection is open, and no response is outstanding. */
         private boolean isIdle;
 
@@ -253,6 +211,7 @@ public final class TcpConnectionCrashDetector {
         Outgoing(NodeIdentity neighbour, boolean suspectsOnRefusedConnect) {
             this.neighbour = neighbour;
             this.suspectsOnRefusedConnect = suspectsOnRefusedConnect;
+            this.mayHaveBeenOpen = suspectsOnRefusedConnect;
             connect();
         }
 
@@ -267,14 +226,12 @@ public final class TcpConnectionCrashDetector {
         @Override
         public void identified(NodeIdentity other) {
             suspectsOnRefusedConnect = false;
+            mayHaveBeenOpen = true;
+            wasReleased = false;
             backoff.reset();
             isIdle = true;
-            after(KEEP_ALIVE_MILLIS, this::keepAlive);
-            if (other.equals(neighbour)) {
-                silence.responded(neighbour);
-            } else {
-                verify(neighbour, true);
-            }
+            after(ProbeTimes.KEEP_ALIVE_MILLIS, this::keepAlive);
+            prober.tell(neighbour, other.equals(neighbour) ? Evidence.LINE_RESPONDED : Evidence.LINE_CLOSED);
         }
 
         private void after(long millis, Runnable step) {
@@ -303,11 +260,20 @@ public final class TcpConnectionCrashDetector {
             connection = null;
             isIdle = false;
             after(backoff.nextMillis(), this::connect);
-            boolean isSuspicious = how == PeerPortConnectionHandle.End.CLOSED
-                    || (how == PeerPortConnectionHandle.End.REFUSED && suspectsOnRefusedConnect);
+            Evidence refusal = suspectsOnRefusedConnect ? Evidence.LINE_CLOSED : Evidence.LINE_REFUSED;
             suspectsOnRefusedConnect = false;
-            if (isSuspicious) {
-                verify(neighbour, true);
+            switch (how) {
+                case CLOSED -> {
+                    mayHaveBeenOpen = true;
+                    prober.tell(neighbour, Evidence.LINE_CLOSED);
+                }
+                case REFUSED -> {
+                    if (!wasReleased) {
+                        prober.tell(neighbour, refusal);
+                    }
+                }
+                case RELEASED -> wasReleased = true;
+                case FAILED -> {}
             }
         }
 
@@ -337,7 +303,8 @@ public final class TcpConnectionCrashDetector {
         }
 
         boolean isInUse() {
-            return nanoTime.getAsLong() - lastKeepAliveNanos < TimeUnit.MILLISECONDS.toNanos(2 * KEEP_ALIVE_MILLIS);
+            return nanoTime.getAsLong() - lastKeepAliveNanos
+                    < TimeUnit.MILLISECONDS.toNanos(2 * ProbeTimes.KEEP_ALIVE_MILLIS);
         }
 
         void reviewLater() {
@@ -365,7 +332,7 @@ public final class TcpConnectionCrashDetector {
             timer.cancel();
             incoming.remove(this);
             if (how == PeerPortConnectionHandle.End.CLOSED && other != null) {
-                verify(other, true);
+                prober.tell(other, Evidence.LINE_CLOSED);
             }
         }
 

@@ -61,9 +61,6 @@ public interface PeerPortConnectionHandle {
          */
         void knock(GossipAddress target, Consumer<Boolean> notSilent);
 
-        /** {@return the time by which the operating system may delay {@link End#REFUSED}} */
-        int refusalDelayMillis();
-
         /** Starts a test of a UDP port. The caller must finish it. */
         PortProbe probe(GossipAddress target);
 

@@ -231,18 +231,13 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
     }
 
     @Override
-    public int refusalDelayMillis() {
-        return environment.refusalDelayMillis();
-    }
-
-    @Override
     public Environment.PortProbe probe(GossipAddress target) {
         return environment.probeUdp(socketAddress(target));
     }
 
     @Override
     public void knock(GossipAddress target, Consumer<Boolean> notSilent) {
-        connectOnly(target, timeouts.millis(target)).addListener((ChannelFuture attempt) -> {
+        connectOnly(target, connectMillis(target)).addListener((ChannelFuture attempt) -> {
             if (attempt.isSuccess()) {
                 attempt.channel().close();
             }
@@ -252,6 +247,11 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
                 context.runOnContext(ignored -> notSilent.accept(attempt.isSuccess()));
             }
         });
+    }
+
+    /** Includes the time for which the operating system may hold back a refusal. */
+    private int connectMillis(GossipAddress target) {
+        return timeouts.millis(target) + environment.refusalDelayMillis();
     }
 
     private ChannelFuture connectOnly(GossipAddress target, int timeoutMillis) {
@@ -272,7 +272,7 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
 
     private NettyPeerPortConnection open(
             NettyPeerPortConnection connection, GossipAddress target, PeerIdentityFrame.Purpose purpose) {
-        ChannelFuture attempt = client(timeouts.millis(target) + refusalDelayMillis())
+        ChannelFuture attempt = client(connectMillis(target))
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .handler(connection.initializer(security))
                 .connect(socketAddress(target));

@@ -23,8 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A crash detector with fake connections, virtual time and a recording node. */
-final class LivenessFixture
-        implements PeerPortConnectionHandle.Network, TimerScheduler, TcpConnectionCrashDetector.Node {
+final class LivenessFixture implements PeerPortConnectionHandle.Network, TimerScheduler, Prober.Node {
     /** One connection attempt. */
     record Attempt(
             GossipAddress target,
@@ -68,8 +67,9 @@ final class LivenessFixture
     private long lastTimer;
     private long nowMillis;
     private final MemberTable members = new MemberTable(self, id -> false, 0);
+    final Prober prober = new Prober(members, this, this, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), this);
     final TcpConnectionCrashDetector monitor = new TcpConnectionCrashDetector(
-            members, this, this, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), new Random(5), this);
+            members, this, this, () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), new Random(5), prober, this);
 
     /** Returns a member whose address is derived from its node id. */
     static NodeIdentity member(String nodeId, long generation) {
@@ -156,14 +156,14 @@ final class LivenessFixture
         return 0;
     }
 
-    /** Turned off, because whole members test it in virtual time. */
+    /** Lost machines and pauses are left to {@link SuspectTest}, and to whole members in virtual time. */
     @Override
-    public long silenceTimeoutMillis() {
-        return 0;
+    public ProbeTimes times() {
+        return new ProbeTimes(1_000, 0, 0, refusalDelayMillis);
     }
 
     @Override
-    public long pauseTimeoutMillis() {
+    public long heartbeat(NodeIdentity member) {
         return 0;
     }
 
@@ -180,16 +180,6 @@ final class LivenessFixture
     @Override
     public void setPause(NodeIdentity member, Pause pause) {
         throw new AssertionError("the detection of pauses is turned off");
-    }
-
-    @Override
-    public long gossipIntervalMillis() {
-        return 1_000;
-    }
-
-    @Override
-    public int refusalDelayMillis() {
-        return refusalDelayMillis;
     }
 
     @Override

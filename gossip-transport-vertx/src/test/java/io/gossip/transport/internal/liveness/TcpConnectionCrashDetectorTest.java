@@ -78,9 +78,9 @@ class TcpConnectionCrashDetectorTest {
         fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
 
-        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.prober.datagramReceived(p.gossipAddress());
         fixture.advance(50);
-        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.prober.datagramReceived(p.gossipAddress());
         fixture.advance(60_000);
 
         assertThat(fixture.synTargets).hasSize(2);
@@ -105,7 +105,7 @@ class TcpConnectionCrashDetectorTest {
         fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
 
-        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.prober.datagramReceived(p.gossipAddress());
         fixture.advance(100);
 
         assertThat(fixture.gone).containsExactly(p);
@@ -166,19 +166,48 @@ class TcpConnectionCrashDetectorTest {
     }
 
     @Test
-    void closedPortAloneIsNoEvidence() {
+    void refusedLifeLineIsACrashOnlyOnceTheUdpPortIsClosed() {
         NodeIdentity p = fixture.joins("p");
-
+        fixture.isUdpPortClosed = false;
         for (int tries = 1; tries < 5; tries++) {
             fixture.last().listener().ended(PeerPortConnectionHandle.End.REFUSED);
+            fixture.failsToConnect(p);
             fixture.advance(5_000);
-            assertThat(fixture.attempts).as("tried again").hasSize(tries + 1);
         }
+        assertThat(fixture.gone).isEmpty();
+
+        fixture.isUdpPortClosed = true;
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.REFUSED);
+        fixture.failsToConnect(p);
+        fixture.advance(50);
+
+        assertThat(fixture.written).containsEntry(ReservedKeys.GONE, p.toString());
+        assertThat(fixture.openProbes).isZero();
+    }
+
+    @Test
+    void refusalAfterAReleaseStartsNoCheck() {
+        fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.RELEASED);
+        fixture.advance(100);
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.REFUSED);
 
         assertThat(fixture.attempts)
                 .extracting(LivenessFixture.Attempt::purpose)
-                .containsOnly(PeerIdentityFrame.Purpose.LIVENESS);
-        assertThat(fixture.gone).doesNotContain(p);
+                .containsExactly(PeerIdentityFrame.Purpose.LIVENESS, PeerIdentityFrame.Purpose.LIVENESS);
+    }
+
+    @Test
+    void stopEndsACheckAndItsSockets() {
+        NodeIdentity p = fixture.joins("p");
+        fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
+        fixture.failsToConnect(p);
+
+        fixture.prober.stop();
+        fixture.advance(1_000);
+
+        assertThat(fixture.gone).isEmpty();
+        assertThat(fixture.openProbes).isZero();
     }
 
     @Test
@@ -278,7 +307,7 @@ class TcpConnectionCrashDetectorTest {
         NodeIdentity p = fixture.joins("p");
         fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
-        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.prober.datagramReceived(p.gossipAddress());
         fixture.changed(List.of(new ClusterEvent.MemberJoined(LivenessFixture.member("p", 2))));
         fixture.advance(50);
 
@@ -296,9 +325,9 @@ class TcpConnectionCrashDetectorTest {
         fixture.last().listener().ended(PeerPortConnectionHandle.End.CLOSED);
         fixture.failsToConnect(p);
 
-        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.prober.datagramReceived(p.gossipAddress());
         fixture.advance(50);
-        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.prober.datagramReceived(p.gossipAddress());
         fixture.advance(60_000);
 
         assertThat(fixture.gone).isEmpty();
@@ -372,7 +401,7 @@ class TcpConnectionCrashDetectorTest {
         fixture.failsToConnect(p);
 
         fixture.advance(600);
-        fixture.monitor.datagramReceived(p.gossipAddress());
+        fixture.prober.datagramReceived(p.gossipAddress());
         fixture.advance(60_000);
 
         assertThat(fixture.gone).isEmpty();
