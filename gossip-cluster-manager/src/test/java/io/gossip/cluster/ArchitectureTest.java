@@ -4,6 +4,7 @@ package io.gossip.cluster;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static io.gossip.testkit.ArchitectureChecks.checkTiers;
+import static io.gossip.testkit.ArchitectureChecks.judgesOfKeyArrival;
 import static io.gossip.testkit.ArchitectureChecks.ownersOfNodeLocals;
 import static io.gossip.testkit.ArchitectureChecks.packagesOf;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
@@ -43,6 +44,11 @@ class ArchitectureTest {
     @Test
     void packagesFormTiersWithoutCycles() {
         checkTiers(CLASSES, ROOT, TIERS, (user, used) -> used.equals(MapFullException.class.getName()));
+    }
+
+    @Test
+    void theMemberTableTellsWhetherKeysHaveArrived() {
+        assertThat(judgesOfKeyArrival(CLASSES)).isEmpty();
     }
 
     /** What another module needs belongs in one of the two ports. */

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.gossip.testkit.ArchitectureChecks.judgesOfKeyArrival;
 import static io.gossip.testkit.ArchitectureChecks.ownersOfNodeLocals;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +24,11 @@ class ArchitectureTest {
     @Test
     void packagesHaveNoCycles() {
         slices().matching("io.gossip.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void theMemberTableTellsWhetherKeysHaveArrived() {
+        assertThat(judgesOfKeyArrival(CLASSES)).isEmpty();
     }
 
     /** What another module needs belongs in one of the two ports. */

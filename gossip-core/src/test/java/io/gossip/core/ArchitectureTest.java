@@ -90,6 +90,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void theMemberTableDoesNotJudgeFromVersionsWhetherKeysHaveArrived() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + "internal.table")
+                .should()
+                .callMethodWhere(describe(
+                        "reads the last GC version", call -> call.getName().equals("lastGcVersion")))
+                .check(CORE);
+    }
+
+    @Test
     void packagesHaveNoCycles() {
         slices().matching(ROOT + "(**)")
                 .should()

@@ -406,7 +406,9 @@ public class GossipVerticle extends VerticleBase {
         member.setSecurity(node.connectionSecurity());
         member.setNode(node);
         member.setService(service);
-        member.snapshots().setRefillCheck(NodeInternals.of(node)::isRefilling);
+        member.snapshots()
+                .setRefillCheck(identity ->
+                        NodeInternals.of(node).members().copy(identity).isRefilling());
         member.snapshots()
                 .setPauseMarker(
                         picture -> picture.withPausesOf(NodeInternals.of(node).members()));

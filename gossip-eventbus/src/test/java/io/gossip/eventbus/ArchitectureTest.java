@@ -4,6 +4,7 @@ package io.gossip.eventbus;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.gossip.testkit.ArchitectureChecks.judgesOfKeyArrival;
 import static io.gossip.testkit.ArchitectureChecks.packagesOf;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 import static io.gossip.testkit.ArchitectureChecks.use;
@@ -39,6 +40,18 @@ class ArchitectureTest {
         assertThat(packagesOf(CLASSES))
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of(ROOT, RESOLVER), LAYERS.stream())
                         .toList());
+    }
+
+    /** These pass the versions on, except for the watcher, whose handler can outlive the engine. */
+    @Test
+    void theMemberTableTellsWhetherKeysHaveArrived() {
+        assertThat(judgesOfKeyArrival(CLASSES))
+                .containsOnly(
+                        "MemberPicture",
+                        "SnapshotJsonWriter",
+                        "ClusterChangePublisher",
+                        "SnapshotDiffCalculator",
+                        "KeyPrefixWatcher");
     }
 
     @Test

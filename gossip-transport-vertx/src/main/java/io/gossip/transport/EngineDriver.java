@@ -271,6 +271,7 @@ final class EngineDriver {
 
     private void received(Datagram datagram) {
         handle(new Input.Received(datagram.bytes(), datagram.source()));
+        endRefills();
         prober.datagramReceived(datagram.source());
         List<GossipAddress> foreign = engine.takeForeignAddresses();
         if (!foreign.isEmpty()) {
@@ -300,6 +301,7 @@ final class EngineDriver {
         long startNanos = environment.nanoTime();
         prober.roundBegan(startNanos);
         handle(new Input.RoundDue());
+        endRefills();
         rounds.next(engine.nextRoundNanos());
         roundPulse.beat(maxRoundGapMillis());
         prober.roundEnded();
@@ -541,6 +543,13 @@ final class EngineDriver {
         effects.forEach(this::dispatch);
     }
 
+    private void endRefills() {
+        List<MemberEvent> events = members.endRefills();
+        if (!events.isEmpty()) {
+            tableChanged(events);
+        }
+    }
+
     private void tableChanged(List<MemberEvent> events) {
         seeds.alone(members.isAloneButForLite());
         if (persistence != null) {
@@ -699,18 +708,6 @@ final class EngineDriver {
     /** {@return the dead node grace period as a number of rounds} */
     static long gracePeriodRounds(GossipNodeOptions options) {
         return options.getDeadNodeGraceMillis() / options.getGossipIntervalMillis();
-    }
-
-    boolean isRefilling(NodeIdentity member) {
-        return engine.isRefilling(member);
-    }
-
-    boolean isUnanswered(NodeIdentity member) {
-        return engine.isUnanswered(member);
-    }
-
-    boolean isInTransit(NodeIdentity member) {
-        return engine.isInTransit(member);
     }
 
     MemberTable members() {

@@ -622,21 +622,6 @@ public final class GossipNode {
         }
 
         @Override
-        public boolean isRefilling(NodeIdentity member) {
-            return driver.isRefilling(member);
-        }
-
-        @Override
-        public boolean isUnanswered(NodeIdentity member) {
-            return driver.isUnanswered(member);
-        }
-
-        @Override
-        public boolean isInTransit(NodeIdentity member) {
-            return driver.isInTransit(member);
-        }
-
-        @Override
         public Runnable observePauses(Runnable observer) {
             return driver.listeners().observePauses(observer);
         }

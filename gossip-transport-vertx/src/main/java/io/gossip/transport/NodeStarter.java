@@ -7,6 +7,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Copies;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.wire.ZstdAvailability;
 import io.gossip.transport.internal.discovery.FaultTolerantSeedFetcher;
@@ -225,7 +226,8 @@ final class NodeStarter {
                 random.split(),
                 environment.nanoTime());
         List<MemberMemory.Key> rejected = restore(mergePlan.restored(), engine);
-        MemberTable members = new MemberTable(self, NodeIdGenerator::isGenerated, environment.nanoTime());
+        Copies copies = engine.readClosed(Copies::of, environment.nanoTime());
+        MemberTable members = new MemberTable(self, NodeIdGenerator::isGenerated, copies, environment.nanoTime());
         if (writer == null) {
             return begin(socket, engine, members, random, null);
         }

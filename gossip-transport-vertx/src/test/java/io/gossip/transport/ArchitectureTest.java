@@ -3,6 +3,7 @@ package io.gossip.transport;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static io.gossip.testkit.ArchitectureChecks.checkTiers;
+import static io.gossip.testkit.ArchitectureChecks.judgesOfKeyArrival;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,6 +60,12 @@ class ArchitectureTest {
     void packagesFormTiersWithoutCycles() {
         // The next test lists the uses of the root package.
         checkTiers(TRANSPORT, ROOT, TIERS, (user, used) -> used.lastIndexOf('.') == ROOT.length());
+    }
+
+    /** The logger only words a reset and an eviction differently. */
+    @Test
+    void theMemberTableTellsWhetherKeysHaveArrived() {
+        assertThat(judgesOfKeyArrival(TRANSPORT)).containsOnly("NodeActivityLogger");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.gossip.common.internal;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static io.gossip.testkit.ArchitectureChecks.judgesOfKeyArrival;
 import static io.gossip.testkit.ArchitectureChecks.ownersOfNodeLocals;
 import static io.gossip.testkit.ArchitectureChecks.packagesOf;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
@@ -26,6 +27,11 @@ class ArchitectureTest {
                 .filteredOn(name -> CLASSES.stream().anyMatch(use(name).and(resideOutsideOfPackage(name))))
                 .as("internal packages that another package uses")
                 .containsOnly(INTERNAL + "vertx");
+    }
+
+    @Test
+    void theMemberTableTellsWhetherKeysHaveArrived() {
+        assertThat(judgesOfKeyArrival(CLASSES)).isEmpty();
     }
 
     /** What another module needs belongs in one of the two ports. */

@@ -11,6 +11,7 @@ import io.gossip.core.internal.dissemination.ProtocolVersionNegotiator;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.table.Copies;
 import io.gossip.core.state.AppliedDelta;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
@@ -26,7 +27,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link ClusterAccess} for one function call, at one point in time. */
-final class CallScopedClusterAccess implements ClusterAccess {
+final class CallScopedClusterAccess implements ClusterAccess, Copies.Source {
     private final MemberLifecycleRegistry members;
     private final LocalStateWriter localState;
     private final GossipRoundRunner rounds;
@@ -235,6 +236,11 @@ final class CallScopedClusterAccess implements ClusterAccess {
     @Override
     public Map<EngineCounter, Long> counters() {
         return statsFactory.counters();
+    }
+
+    @Override
+    public Copies copies() {
+        return members.transfers;
     }
 
     @Override

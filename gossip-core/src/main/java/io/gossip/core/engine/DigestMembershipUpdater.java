@@ -30,8 +30,6 @@ final class DigestMembershipUpdater {
     private final EffectBuffer effects;
     private final WriteReceiptTracker receipts;
     private final Leave leave;
-    private final Refills refills;
-    private final FirstResponses firstResponses;
     private boolean cameFromLiveMember;
 
     /**
@@ -75,9 +73,7 @@ final class DigestMembershipUpdater {
             EngineCounters counters,
             EffectBuffer effects,
             WriteReceiptTracker receipts,
-            Leave leave,
-            Refills refills,
-            FirstResponses firstResponses) {
+            Leave leave) {
         this.members = members;
         this.admission = admission;
         this.localState = localState;
@@ -85,8 +81,6 @@ final class DigestMembershipUpdater {
         this.effects = effects;
         this.receipts = receipts;
         this.leave = leave;
-        this.refills = refills;
-        this.firstResponses = firstResponses;
     }
 
     /** Processes a digest. {@code resolved} holds the content of its V2 buckets, and is null for V0 and V1. */
@@ -97,7 +91,11 @@ final class DigestMembershipUpdater {
         SourceAddressTrustTracker.Level level = members.trust.of(source);
         if (level == SourceAddressTrustTracker.Level.TRUSTED) {
             members.hearing().heard(nowNanos);
-            refills.read(digest, resolved);
+        }
+        members.transfers.read(digest, source, level);
+        if (resolved != null && members.transfers.hasRefills()) {
+            resolved.forEachWithSameVersions(
+                    node -> members.transfers.shown(node.identity(), node.maxVersion(), source, level));
         }
         var context = new Context(
                 source,
@@ -177,9 +175,6 @@ final class DigestMembershipUpdater {
             int slot = members.index.slotOf(identity);
             if (slot >= 0) {
                 processHeartbeat(slot, digest.heartbeat(i), context);
-                if (context.level() == SourceAddressTrustTracker.Level.TRUSTED) {
-                    firstResponses.shown(identity, digest.maxVersion(i), context.address());
-                }
             } else if (!identity.equals(self)) {
                 admit(identity, digest.heartbeat(i), digest.maxVersion(i), context);
             } else if (!selfSeen) {
@@ -202,7 +197,7 @@ final class DigestMembershipUpdater {
                 HeartbeatArrivalRecorder.heard(members, member.slot(), context.listenedNanos());
             }
             members.index.mention(member.slot());
-            firstResponses.admitted(identity, version);
+            members.transfers.admitted(member, version);
         }
     }
 

@@ -38,7 +38,6 @@ final class GossipHandshakeHandler {
     private final ForeignClusterGuard guard;
     private final ProtocolVersionNegotiator versions;
     private final CatchUpDriver catchUp;
-    private final FirstResponses firstResponses;
     private final OncePerAddressFilter otherClusters = new OncePerAddressFilter(256);
     private final OncePerAddressFilter sentSynInReturn = new OncePerAddressFilter(1_024);
     private final OncePerAddressFilter introduced = new OncePerAddressFilter(1_024);
@@ -53,8 +52,7 @@ final class GossipHandshakeHandler {
             SolicitedResponseFilter solicited,
             ForeignClusterGuard guard,
             ProtocolVersionNegotiator versions,
-            CatchUpDriver catchUp,
-            FirstResponses firstResponses) {
+            CatchUpDriver catchUp) {
         this.members = members;
         this.membershipUpdater = membershipUpdater;
         this.deltas = deltas;
@@ -66,7 +64,6 @@ final class GossipHandshakeHandler {
         this.guard = guard;
         this.versions = versions;
         this.catchUp = catchUp;
-        this.firstResponses = firstResponses;
     }
 
     void handle(Envelope envelope, int requestBytes, GossipAddress source, long nowNanos) {
@@ -81,7 +78,7 @@ final class GossipHandshakeHandler {
         } else if (message instanceof Message.SynAck synAck) {
             counters.received(DatagramType.SYN_ACK, requestBytes);
             synAck(synAck, envelope.version(), requestBytes, source, nowNanos);
-            firstResponses.responded(source); // only now, because the response may have introduced its sender
+            members.transfers.responded(source); // only now, because the response may have introduced its sender
         } else if (message instanceof Message.Ack ack) {
             counters.received(DatagramType.ACK, requestBytes);
             if (solicited.permits(source, nowNanos)) {
@@ -215,11 +212,19 @@ final class GossipHandshakeHandler {
         }
         membershipUpdater.process(synAck.digest(), null, source, nowNanos);
         CatchUpDriver.Response response = process(synAck.delta(), version, requestBytes, source, nowNanos);
+        witnessRefills(shown, source);
         int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
         ack(outgoing.ack(version, synAck.digest(), source, maxBytes), requestBytes, maxBytes, source, nowNanos);
         catchUp.synAck(response, synAck.digest(), false, nowNanos);
         if (verdict == Verdict.INTRODUCE && introduced.add(source)) {
             sendSyn(outgoing.syn(version, source), requestBytes, source, nowNanos);
+        }
+    }
+
+    /** The digest of a response is as recent as its delta, so a reset that fits into one datagram can end at once. */
+    private void witnessRefills(Digest digest, GossipAddress source) {
+        if (members.transfers.hasRefills()) {
+            members.transfers.read(digest, source, members.trust.of(source));
         }
     }
 
@@ -232,6 +237,7 @@ final class GossipHandshakeHandler {
             long nowNanos) {
         membershipUpdater.process(shown, resolved, source, nowNanos);
         CatchUpDriver.Response response = process(synAck.delta(), ProtocolVersion.V2, requestBytes, source, nowNanos);
+        witnessRefills(shown, source);
         if (response.hadNewEntries() || !resolved.needsNoReply()) {
             int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
             byte[] back =

@@ -13,6 +13,7 @@ import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.internal.dissemination.WriteReceiptTracker;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.membership.KeyTransfer;
 import io.gossip.core.internal.membership.MemberAdmissionPolicy;
 import io.gossip.core.internal.membership.MemberCapabilityAnnouncement;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
@@ -72,8 +73,6 @@ public final class Gossiper {
     private final WriteReceiptTracker receipts;
     private final ControlKeyReadAheadRequester readAhead;
     private final ForeignClusterGuard guard;
-    private final Refills refills;
-    private final FirstResponses firstResponses;
     private final GossipHandshakeHandler exchange;
     private final GossipRoundRunner rounds;
     private final Leave leave;
@@ -125,8 +124,6 @@ public final class Gossiper {
                 new ControlKeyReadAheadRequester(members, limiter, outgoing, versions, solicited, effects, random);
         this.catchUp = new CatchUpDriver(members, outgoing, effects, solicited);
         this.guard = new ForeignClusterGuard(members);
-        this.refills = new Refills(members);
-        this.firstResponses = new FirstResponses(members);
         this.rounds = new GossipRoundRunner(
                 members,
                 localState,
@@ -144,18 +141,15 @@ public final class Gossiper {
         this.leave = new Leave(members, outgoing, versions, effects, rounds::leaveTargets, rounds::announceLeave);
         this.exchange = new GossipHandshakeHandler(
                 members,
-                new DigestMembershipUpdater(
-                        members, admission, localState, counters, effects, receipts, leave, refills, firstResponses),
-                new ReceivedDeltaApplier(
-                        members, effects, counters, limiter, readAhead, push, receipts, leave, refills),
+                new DigestMembershipUpdater(members, admission, localState, counters, effects, receipts, leave),
+                new ReceivedDeltaApplier(members, effects, counters, limiter, readAhead, push, receipts, leave),
                 outgoing,
                 effects,
                 counters,
                 solicited,
                 guard,
                 versions,
-                catchUp,
-                firstResponses);
+                catchUp);
         this.statsFactory = new EngineStatsSnapshotFactory(members, admission, liveness, counters);
         this.signature = new LocalStateSigner(members, effects, identityKey, localState::written);
         initialKeyValues.forEach((key, value) -> localState.restore(key, value, false, nowNanos));
@@ -193,7 +187,7 @@ public final class Gossiper {
         } else if (input instanceof Input.RoundDue) {
             push.roundBegins();
             exchange.roundBegins();
-            firstResponses.forgetSettled();
+            members.transfers.roundBegins();
             verification.roundBegins(nowNanos);
             rounds.run(nowNanos);
             readAhead.roundBegins(nowNanos);
@@ -255,13 +249,14 @@ public final class Gossiper {
     }
 
     /**
-     * Returns whether a delta has reset the copy of a member's state, and no peer has shown yet that all entries have arrived again.
+     * Returns whether the copy of a member's state is being fetched again after a reset or an eviction, and digests have not yet
+     * confirmed that all entries have arrived.
      * Until then, a missing key may still exist at its owner. No effect reports the end.
      *
      * @param member the member; the result is false if it is unknown
      */
     public boolean isRefilling(NodeIdentity member) {
-        return refills.isRefilling(member);
+        return members.transfers.isRefilling(member);
     }
 
     /**
@@ -271,7 +266,7 @@ public final class Gossiper {
      * @param member the member; the result is false if it is unknown
      */
     public boolean isUnanswered(NodeIdentity member) {
-        return firstResponses.isUnanswered(member);
+        return members.transfers.find(member).filter(KeyTransfer::isUnanswered).isPresent();
     }
 
     /**
@@ -281,7 +276,7 @@ public final class Gossiper {
      * @param member the member; the result is false if it is unknown
      */
     public boolean isInTransit(NodeIdentity member) {
-        return firstResponses.isInTransit(member);
+        return members.transfers.find(member).filter(KeyTransfer::isInTransit).isPresent();
     }
 
     /**
@@ -438,7 +433,7 @@ public final class Gossiper {
             leave.stepEnds(nowNanos);
         }
         List<Effect> drained = effects.drain();
-        firstResponses.sent(drained);
+        members.transfers.sent(drained);
         return drained;
     }
 

@@ -18,6 +18,7 @@ import io.gossip.core.reconcile.Delta;
 import io.gossip.core.state.AppliedDelta;
 import io.gossip.core.state.DeltaVerdict;
 import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
 import java.util.List;
 
@@ -33,7 +34,6 @@ final class ReceivedDeltaApplier {
     private final EagerUpdatePusher push;
     private final WriteReceiptTracker receipts;
     private final Leave leave;
-    private final Refills refills;
 
     ReceivedDeltaApplier(
             MemberLifecycleRegistry members,
@@ -43,8 +43,7 @@ final class ReceivedDeltaApplier {
             ControlKeyReadAheadRequester readAhead,
             EagerUpdatePusher push,
             WriteReceiptTracker receipts,
-            Leave leave,
-            Refills refills) {
+            Leave leave) {
         this.members = members;
         this.effects = effects;
         this.counters = counters;
@@ -53,7 +52,6 @@ final class ReceivedDeltaApplier {
         this.push = push;
         this.receipts = receipts;
         this.leave = leave;
-        this.refills = refills;
     }
 
     void process(Delta delta, GossipAddress source, long nowNanos) {
@@ -117,6 +115,7 @@ final class ReceivedDeltaApplier {
     private boolean apply(TrackedMember member, NodeDelta nodeDelta, GossipAddress source, long nowNanos) {
         long before = member.node.maxVersion();
         long gcBefore = member.node.lastGcVersion();
+        List<KeyMutation> atRisk = members.transfers.consumersAtRisk(member, nodeDelta);
         AppliedDelta applied = bounds.apply(member, nodeDelta, nowNanos);
         if (applied == null) {
             return false;
@@ -128,6 +127,7 @@ final class ReceivedDeltaApplier {
                 if (grew
                         || member.node.lastGcVersion() != gcBefore
                         || !applied.changes().isEmpty()) {
+                    members.transfers.applied(member, applied, atRisk);
                     applied(member, applied, nowNanos);
                 }
             }
@@ -148,7 +148,6 @@ final class ReceivedDeltaApplier {
         counters.add(EngineCounter.DELTA_ENTRIES_APPLIED, applied.stored());
         if (applied.reset()) {
             counters.increment(EngineCounter.RESETS);
-            refills.begin(member.identity());
         }
         if (!member.isUnlisted()) {
             effects.changed(new ClusterEvent.KeysChanged(

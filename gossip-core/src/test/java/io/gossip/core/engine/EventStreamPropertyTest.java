@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
+import io.gossip.core.internal.table.Copies;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
 import java.time.Duration;
@@ -67,7 +68,7 @@ class EventStreamPropertyTest {
         VirtualCluster cluster = new VirtualCluster(randomSeed);
         List<VirtualCluster.Node> nodes = startNodes(cluster);
         VirtualCluster.Node observer = nodes.get(0);
-        MemberTable table = new MemberTable(observer.identity(), id -> false, 0);
+        MemberTable table = new MemberTable(observer.identity(), id -> false, observer.with(Copies::of), 0);
         Random random = new Random(randomSeed);
         for (int step = 0; step < 400; step++) {
             Optional<String> zone = Optional.of("z" + step).filter(value -> random.nextBoolean());
@@ -76,14 +77,14 @@ class EventStreamPropertyTest {
             }
             act(cluster, nodes, random, step);
             table.apply(observer.events, 0);
+            table.endRefills();
             observer.events.clear();
             List<MemberSnapshot> members = observer.snapshot().members();
             assertThat(table.members()).hasSameSizeAs(members);
             for (MemberSnapshot listed : members) {
                 Member member = Objects.requireNonNull(table.find(listed.identity()));
                 assertThat(member.isLive()).isEqualTo(listed.state() == MemberState.LIVE);
-                if (listed.zone().isPresent()
-                        || listed.node().maxVersion() >= listed.node().lastGcVersion()) {
+                if (listed.zone().isPresent() || member.copy().isSettled()) {
                     assertThat(Optional.ofNullable(member.announced(ReservedKeys.ZONE)))
                             .as("random seed %d, step %d", randomSeed, step)
                             .isEqualTo(listed.zone());

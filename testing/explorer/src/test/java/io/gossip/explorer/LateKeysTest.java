@@ -69,7 +69,9 @@ class LateKeysTest {
             assertThat(fleet.increment(first)).isOne();
             assertThat(fleet.problems(first)).isEmpty();
             assertThat(NodeInternals.of(requireNonNull(first.node()))
-                            .isInTransit(requireNonNull(plain.node()).self()))
+                            .members()
+                            .copy(requireNonNull(plain.node()).self())
+                            .lacksFirstKeys())
                     .isTrue();
         });
     }

@@ -112,6 +112,22 @@ public final class ArchitectureChecks {
         return owners;
     }
 
+    /**
+     * Returns the simple names of the classes that could judge for themselves whether a member's keys have arrived, because they read
+     * the last GC version or the scanned version of a copy, or ask the engine instead of the member table.
+     */
+    public static Set<String> judgesOfKeyArrival(JavaClasses types) {
+        return types.stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(
+                        access -> access.getTarget()
+                                .getFullName()
+                                .matches(
+                                        ".*\\.(lastGcVersion|scannedVersion|Gossiper\\.is(Refilling|Unanswered|InTransit))\\(.*"))
+                .map(access -> access.getOriginOwner().getSimpleName())
+                .collect(Collectors.toSet());
+    }
+
     private static String relativePackage(String className, String root) {
         return className.substring(root.length(), className.lastIndexOf('.')).replaceFirst("^\\.", "");
     }

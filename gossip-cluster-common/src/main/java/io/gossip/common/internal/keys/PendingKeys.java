@@ -4,6 +4,7 @@ package io.gossip.common.internal.keys;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.table.Capabilities;
+import io.gossip.core.internal.table.Copy;
 import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the members whose keys may still be on their way, so that an absent key proves nothing about their group or their data.
+ * Limits how long a bootstrap or a hold waits for the keys that would name a member's group, given the state of its {@link Copy}.
  *
  * <p>One heartbeat makes a member live, but its keys take further round trips, and arrive in parts. A Rust member may have no keys,
  * and a member that has left its group has no group key, so each wait has a limit.
@@ -27,20 +28,15 @@ public final class PendingKeys {
 
     /** {@return the addresses of those members} Must be called on the context of the node. */
     public static List<GossipAddress> at(GossipNode node, long nowNanos) {
-        NodeInternals internals = NodeInternals.of(node);
-        return internals
+        return NodeInternals.of(node)
                 .members()
                 .others(true)
-                .filter(member -> arePending(
-                        member,
-                        internals.isRefilling(member.identity()) || internals.isUnanswered(member.identity()),
-                        nowNanos))
+                .filter(member -> arePending(member, nowNanos))
                 .map(member -> member.identity().gossipAddress())
                 .toList();
     }
 
-    /** Decides for one member; {@code isBehind} says whether the engine is refilling its copy, or has asked for it in vain. */
-    static boolean arePending(Member member, boolean isBehind, long nowNanos) {
+    static boolean arePending(Member member, long nowNanos) {
         if (!member.isLiveOrJoining()
                 || member.isProbablyGone()
                 || member.announces(ReservedKeys.GROUP)
@@ -48,10 +44,12 @@ public final class PendingKeys {
             return false;
         }
         Capabilities capabilities = member.announced(Capabilities.KEY);
+        // Any other first transfer may be that of a plain node, which must not delay a bootstrap for long.
+        boolean isBehind = member.copy().isRefilling() || member.copy() == Copy.UNANSWERED;
         // Every release that has RESUME shows its group by a capability, so its other keys do not matter.
         boolean areExpected = capabilities.contains(RaftGroupMembershipAnnouncement.CAPABILITY)
                 || (isBehind && !capabilities.contains(Member.RESUME));
-        if (!areExpected && member.announces(ReservedKeys.CAN)) {
+        if (!areExpected && member.hasCapabilities()) {
             return false;
         }
         long limitMillis = areExpected && member.isLive() ? LONG_WAIT_MILLIS : SHORT_WAIT_MILLIS;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.seeds;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
@@ -75,9 +74,9 @@ public final class Presence {
         return liveAddresses(members.members().stream());
     }
 
-    /** {@return the addresses of the live members whose heartbeat was relayed before their keys} A Rust member always looks so. */
-    List<GossipAddress> withoutKeys() {
-        return liveAddresses(members.others(true).filter(member -> !member.announces(ReservedKeys.CAN)));
+    /** {@return the addresses of the live members that have not shown what they run} */
+    List<GossipAddress> withoutCapabilities() {
+        return liveAddresses(members.others(true).filter(member -> !member.hasCapabilities()));
     }
 
     private static List<GossipAddress> liveAddresses(Stream<Member> members) {

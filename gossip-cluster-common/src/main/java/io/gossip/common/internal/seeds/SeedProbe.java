@@ -44,10 +44,10 @@ public final class SeedProbe {
         this.presence = Presence.of(node);
     }
 
-    /** Probes new addresses at once, and all at every tenth call; {@return whether a seed node is silent, or the keys of a live member have not arrived} */
+    /** Probes new addresses at once, and all at every tenth call; {@return whether a seed node is silent, or the capabilities of a live member have not arrived} */
     public boolean poll(ClusterAccess access) {
         Set<GossipAddress> silent = new LinkedHashSet<>(presence.silent(access.seedAddresses()));
-        silent.addAll(presence.withoutKeys());
+        silent.addAll(presence.withoutCapabilities());
         if (polls++ % POLLS_BETWEEN_PROBES == 0) {
             probed.clear();
         }

@@ -8,6 +8,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Copy;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
@@ -23,21 +24,24 @@ class PendingKeysTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # state, keys,                      copy is behind, seconds
-            live,    zone=a,                     false,  3
-            live,    zone=a,                     true,  30
-            live,    can=resume,                 false,  0
-            live,    can=resume,                 true,   0
-            live,    can=push,                   true,  30
-            live,    can=raft-v2,                false, 30
-            live,    can=raft-v2 group=1,        true,   0
-            live,    can=raft-v2 group-client=1, true,   0
-            listed,  zone=a,                     true,   3
-            listed,  can=resume,                 false,  0
-            left,    can=raft-v2,                true,   0
+            # state, keys,                       copy,       seconds
+            live,    zone=a,                     WHOLE,       3
+            live,    zone=a,                     REFILLING,  30
+            live,    can=resume,                 WHOLE,       0
+            live,    can=resume,                 REFILLING,   0
+            live,    zone=a,                     UNANSWERED, 30
+            live,    zone=a,                     FILLING,     3
+            live,    zone=a,            FILLING_AFTER_RESET, 30
+            live,    can=push,                   REFILLING,  30
+            live,    can=raft-v2,                WHOLE,      30
+            live,    can=raft-v2 group=1,        REFILLING,   0
+            live,    can=raft-v2 group-client=1, REFILLING,   0
+            listed,  zone=a,                     REFILLING,   3
+            listed,  can=resume,                 WHOLE,       0
+            left,    can=raft-v2,                REFILLING,   0
             """)
-    void waitsOnlyForKeysThatMayStillArrive(String state, String keys, boolean isBehind, int seconds) {
-        MemberTable table = new MemberTable(SELF, id -> false, 0);
+    void waitsOnlyForKeysThatMayStillArrive(String state, String keys, Copy copy, int seconds) {
+        MemberTable table = new MemberTable(SELF, id -> false, id -> copy, 0);
         ClusterEvent event = switch (state) {
             case "live" -> new ClusterEvent.MemberAlive(OTHER);
             case "left" -> new ClusterEvent.MemberLeft(OTHER);
@@ -51,7 +55,7 @@ class PendingKeysTest {
                 .get(0)
                 .member();
 
-        assertThat(IntStream.range(0, 100).filter(at -> PendingKeys.arePending(member, isBehind, SECONDS.toNanos(at))))
+        assertThat(IntStream.range(0, 100).filter(at -> PendingKeys.arePending(member, SECONDS.toNanos(at))))
                 .hasSize(seconds);
     }
 }

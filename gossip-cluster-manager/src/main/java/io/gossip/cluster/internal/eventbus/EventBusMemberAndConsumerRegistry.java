@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A member is <em>present</em> while it is live and has joined the bus. Only the consumers of present members are
  * indexed, because the index takes more heap than their keys. It is built from the keys whenever a member becomes present.
+ * While its keys arrive again after a reset, its {@linkplain Member#formerConsumers former consumers} count too.
  * The address of a member stays available for longer, so that a reply in flight can still be delivered.
  *
  * <p>In a {@linkplain Pause#LONG long pause}, a member keeps its consumers, so that it misses no publication. But it owns no keys, and no
@@ -349,6 +350,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
         if (event instanceof MemberEvent.KeysChanged keys) {
             if (keys.reset()) {
                 forgetConsumers(member);
+                index(member, member.formerConsumers());
             }
             keys.changes().forEach(change -> keyChanged(member, change.key(), Member.valueOf(change)));
             if (keys.concerns(EventBusReservedKeys.CLOSING)) {
@@ -357,6 +359,9 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
             hasProgress |= roles.isOnBus(member)
                     && isOther(member)
                     && !member.announced(ACKNOWLEDGEMENT).includes(ownNodeId);
+        } else if (event instanceof MemberEvent.Refilled) {
+            forgetConsumers(member);
+            indexConsumers(member);
         } else if (event instanceof MemberEvent.SignerRevoked) {
             forgetConsumers(member);
         } else if (event instanceof MemberEvent.Removed) {
@@ -376,6 +381,15 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     /** {@return whether a member is silent, and keeps its consumers} */
     private boolean isKept(Member member) {
         return keepsMessages && roster.awaits(member);
+    }
+
+    private void indexConsumers(Member member) {
+        index(member, member.formerConsumers());
+        index(member, keysByPrefix.apply(member.identity(), EventBusReservedKeys.CONSUMERS));
+    }
+
+    private void index(Member member, List<KeyMutation> entries) {
+        entries.forEach(entry -> keyChanged(member, entry.key(), entry.value()));
     }
 
     private void forgetConsumers(Member member) {
@@ -438,9 +452,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
         roster.presenceChanged(member, isPresent);
         allAddressesChanged(member);
         if (isPresent) {
-            keysByPrefix
-                    .apply(member.identity(), EventBusReservedKeys.CONSUMERS)
-                    .forEach(entry -> keyChanged(member, entry.key(), entry.value()));
+            indexConsumers(member);
         } else if (!isKept(member)) {
             forgetConsumers(member);
         }

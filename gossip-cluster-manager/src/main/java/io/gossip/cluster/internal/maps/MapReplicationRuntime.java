@@ -195,32 +195,25 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                     if (since != null && !Patience.isStopping(member)) {
                         peer = peer.joiningFor(nowMillis - since);
                     }
-                    return lacksFirstKeys(member.identity())
+                    return peer(member).mayReplicateUnseen()
                             ? peer.unansweredFor(TimeUnit.NANOSECONDS.toMillis(nowNanos - member.listedAtNanos()))
                             : peer;
                 })
                 .toList());
     }
 
-    /** {@return whether keys of a new member are missing, and may show a cluster manager} */
-    private boolean lacksFirstKeys(NodeIdentity identity) {
-        NodeInternals internals = NodeInternals.of(node);
-        Member partial = internals.isInTransit(identity) ? members.find(identity) : null;
-        return partial == null
-                ? internals.isUnanswered(identity)
-                : peer(partial).mayReplicate();
-    }
-
     /** {@return whether a live member may be lagging although no event has announced it} */
     public boolean awaitsFirstKeys() {
-        return peers().anyMatch(member -> member.isLive() && lacksFirstKeys(member.identity()));
+        return peers().anyMatch(member -> member.isLive() && peer(member).mayReplicateUnseen());
     }
 
     /** {@return the members that may be serving without the completed writes of this one, or its older entries} */
     public Set<NodeIdentity> laggingMembers() {
         Set<NodeIdentity> lagging = new HashSet<>(serving().live());
         // Release 0.2 confirms each write through the fallback.
-        lagging.removeIf(member -> !noticedAtMillis.containsKey(member) && !lacksFirstKeys(member));
+        peers().filter(member -> !noticedAtMillis.containsKey(member.identity())
+                        && !peer(member).mayReplicateUnseen())
+                .forEach(member -> lagging.remove(member.identity()));
         replica.status().trackedPeers().forEach(lagging::remove);
         lagging.addAll(replica.status().laggingPeers());
         lagging.removeIf(backfills::isConfirmedBy);

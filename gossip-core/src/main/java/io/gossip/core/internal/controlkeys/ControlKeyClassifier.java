@@ -5,7 +5,7 @@ package io.gossip.core.internal.controlkeys;
 public final class ControlKeyClassifier {
     private static final String RESERVED_PREFIX = "gossip:";
     private static final String MAP_PREFIX = "gossip:map/";
-    private static final String BUS_ADDRESS_PREFIX = "gossip:bus/";
+    public static final String BUS_ADDRESS_PREFIX = "gossip:bus/";
 
     private ControlKeyClassifier() {}
 

@@ -41,6 +41,7 @@ public final class MemberLifecycleRegistry {
     public final ValidatedHeartbeatTable heartbeats;
     public final NonLiveMemberKeyEvictor evicted = new NonLiveMemberKeyEvictor(this);
     public final DepartedMembers departed = new DepartedMembers(this);
+    public final KeyTransfers transfers = new KeyTransfers(this);
     public final AgeReports ages = new AgeReports(this);
     public final RevivalProbes revivalProbes = new RevivalProbes(this);
     public final DigestSenderIdentifier sender;
@@ -416,6 +417,7 @@ public final class MemberLifecycleRegistry {
                     + ". Please report this bug");
         }
         evicted.release(member);
+        transfers.forget(identity);
         index.remove(member);
         cluster.remove(identity);
         unverified.remove(member);

@@ -30,6 +30,7 @@ public final class NonLiveMemberKeyEvictor {
     public void evict(TrackedMember member) {
         member.node.discard(member.node.lastGcVersion(), member.node.maxVersion());
         member.markEvicted();
+        members.transfers.evicted(member.identity());
         byAddress
                 .computeIfAbsent(member.identity().gossipAddress(), address -> new ArrayList<>(1))
                 .add(member);
@@ -47,6 +48,7 @@ public final class NonLiveMemberKeyEvictor {
         if (!member.isEvicted()) {
             return;
         }
+        members.transfers.emptied(member, member.node.maxVersion());
         member.node.discard(0, 0);
         member.endEviction();
         byAddress.computeIfPresent(member.identity().gossipAddress(), (address, there) -> {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a reset, the keys arrive again in parts, and those of an evicted member do not arrive until it is live. The
  * member must not seem to have withdrawn them meanwhile. So a value is only marked as outdated, and is dropped once the
- * new copy of the state is far enough that the value would be in it.
+ * copy {@linkplain Copy#isSettled is settled}.
  */
 final class Announcements {
     /** Several times as many as any release writes. */
@@ -24,7 +24,7 @@ final class Announcements {
     /** The engine's state limit does not cover the values that it has dropped, so only short ones are kept for long. */
     private static final int MAX_RETAINED_CHARS = 1_024;
 
-    /** These last as long as their member, but are rewritten, so they may be in a later part than their old version was. */
+    /** These last as long as their member, so they stay even if a relay that was behind has ended the refill. */
     private static final List<String> PERMANENT = List.of(ReservedKeys.BUS, ReservedKeys.BUS_LITE, ReservedKeys.CAN);
 
     static final class Entry {
@@ -42,9 +42,6 @@ final class Announcements {
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-    /** Spares the changes of application keys a pass over the entries. */
-    private boolean wasEverOutdated;
-
     @Nullable
     Entry find(String key) {
         return entries.get(key);
@@ -52,7 +49,7 @@ final class Announcements {
 
     /** {@return the keys that were set or dropped} */
     List<String> apply(ClusterEvent.KeysChanged keys) {
-        if (!wasEverOutdated && !keys.reset() && !ReservedKeys.anyIn(keys.changes())) {
+        if (!keys.reset() && !ReservedKeys.anyIn(keys.changes())) {
             return List.of();
         }
         List<String> changed = new ArrayList<>();
@@ -68,18 +65,25 @@ final class Announcements {
                 changed.add(change.key());
             }
         }
-        if (Long.compareUnsigned(keys.maxVersion(), keys.lastGcVersion()) >= 0) {
-            entries.values()
-                    .removeIf(entry -> entry.isOutdated
-                            && !PERMANENT.contains(entry.change.key())
-                            && Long.compareUnsigned(entry.change.version(), keys.maxVersion()) <= 0
-                            && changed.add(entry.change.key()));
-        }
         return changed;
     }
 
+    boolean hasOutdated() {
+        return entries.values().stream().anyMatch(entry -> entry.isOutdated);
+    }
+
+    /** {@return the keys that were dropped} */
+    List<String> dropOutdated() {
+        List<String> dropped = entries.values().stream()
+                .filter(entry -> entry.isOutdated)
+                .map(entry -> entry.change.key())
+                .filter(key -> !PERMANENT.contains(key))
+                .toList();
+        dropped.forEach(entries::remove);
+        return dropped;
+    }
+
     void outdate() {
-        wasEverOutdated = true;
         entries.values().forEach(entry -> entry.isOutdated = true);
     }
 

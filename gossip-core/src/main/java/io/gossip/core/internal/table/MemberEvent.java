@@ -43,6 +43,14 @@ public sealed interface MemberEvent {
     record KeysChanged(Member member, boolean reset, List<KeyChange> changes, List<String> announcements)
             implements MemberEvent {}
 
+    /** The keys have arrived again after a reset, so the {@linkplain Member#formerConsumers former consumers} no longer count. */
+    record Refilled(Member member) implements MemberEvent {
+        @Override
+        public boolean concerns(String... keys) {
+            return false;
+        }
+    }
+
     /**
      * The member's signer is no longer trusted, so none of its keys count. The engine reports the same when it evicts
      * the signed keys of a member that is not live.

@@ -46,6 +46,7 @@ public final class MemberTable {
     static final int MAX_REMOVED = 1_000;
 
     private final Predicate<String> isGeneratedId;
+    private final Copies copies;
     private final Member self;
     private final List<Member> byIdentity = new ArrayList<>();
 
@@ -59,11 +60,21 @@ public final class MemberTable {
     private final Map<String, Set<Member>> reporters = new HashMap<>();
     private final Set<String> changedIds = new LinkedHashSet<>();
     private final Set<GossipAddress> changedAddresses = new LinkedHashSet<>();
+
+    /** The listed members whose former values are dropped when their refill ends. */
+    private final Set<Member> refilling = new LinkedHashSet<>();
+
     private int liveCount;
     private int liveLitePeers;
 
-    /** Creates a table in which only this node is listed. {@code isGeneratedId} recognizes ids that no user has chosen. */
+    /** Creates a table without an engine, in which no refill ends. */
     public MemberTable(NodeIdentity self, Predicate<String> isGeneratedId, long nowNanos) {
+        this(self, isGeneratedId, member -> Copy.UNASKED, nowNanos);
+    }
+
+    /** Creates a table in which only this node is listed. {@code isGeneratedId} recognizes ids that no user has chosen. */
+    public MemberTable(NodeIdentity self, Predicate<String> isGeneratedId, Copies copies, long nowNanos) {
+        this.copies = copies;
         this.isGeneratedId = isGeneratedId;
         this.self = list(self, nowNanos);
         setState(this.self, Status.RUNNING, nowNanos);
@@ -104,6 +115,11 @@ public final class MemberTable {
     /** {@return a listed member, or null} */
     public @Nullable Member find(NodeIdentity identity) {
         return listedByIdentity.get(identity);
+    }
+
+    /** See {@link Copies#copy}. */
+    public Copy copy(NodeIdentity identity) {
+        return copies.copy(identity);
     }
 
     /** {@return the listed or recently removed member with a {@linkplain Member#name name}, or null} */
@@ -170,6 +186,10 @@ public final class MemberTable {
             Member known = find(event.identity());
             Member member = known == null ? list(event.identity(), nowNanos) : known;
             applied.add(apply(event, member, nowNanos));
+            if (event instanceof ClusterEvent.MemberAlive
+                    || (event instanceof ClusterEvent.KeysChanged keys && keys.reset())) {
+                watchRefill(member);
+            }
             if (!member.isLive()) {
                 member.announcements.dropLongOutdatedValues();
             }
@@ -178,6 +198,34 @@ public final class MemberTable {
             conclude();
         }
         return applied;
+    }
+
+    private void watchRefill(Member member) {
+        if (member.copy() == Copy.EVICTED) {
+            refilling.remove(member); // its refill begins when it is live again
+        } else if (member.announcements.hasOutdated()
+                || !member.formerConsumers().isEmpty()) {
+            refilling.add(member);
+        }
+    }
+
+    /** Drops the former values of the members whose refill has ended. Call it after each datagram and round, even one without events. */
+    public List<MemberEvent> endRefills() {
+        if (refilling.isEmpty()) {
+            return List.of();
+        }
+        List<MemberEvent> events = new ArrayList<>();
+        for (Member member : List.copyOf(refilling)) {
+            if (member.copy().isSettled()) {
+                refilling.remove(member);
+                List<String> dropped = member.announcements.dropOutdated();
+                if (!dropped.isEmpty()) {
+                    events.add(announced(member, false, List.of(), dropped));
+                }
+                events.add(new MemberEvent.Refilled(member));
+            }
+        }
+        return events;
     }
 
     private MemberEvent apply(ClusterEvent event, Member member, long nowNanos) {
@@ -218,6 +266,14 @@ public final class MemberTable {
             return new MemberEvent.SignerRevoked(member);
         }
         List<String> announcements = member.announcements.apply(keys);
+        if (keys.reset() && member.copy().isSettled()) {
+            announcements = Stream.concat(announcements.stream(), member.announcements.dropOutdated().stream())
+                    .toList();
+        }
+        return announced(member, keys.reset(), keys.changes(), announcements);
+    }
+
+    private MemberEvent announced(Member member, boolean reset, List<KeyChange> changes, List<String> announcements) {
         if (!member.isLite && announcements.contains(ReservedKeys.LITE) && member.announces(ReservedKeys.LITE)) {
             member.isLite = true;
             liveLitePeers += member.isLive() && !member.equals(self) ? 1 : 0;
@@ -225,7 +281,7 @@ public final class MemberTable {
         if (announcements.contains(ReservedKeys.GONE)) {
             setReport(member, member.announced(ReservedKeys.GONE));
         }
-        return new MemberEvent.KeysChanged(member, keys.reset(), keys.changes(), announcements);
+        return new MemberEvent.KeysChanged(member, reset, changes, announcements);
     }
 
     private void setReport(Member author, @Nullable String report) {
@@ -324,7 +380,7 @@ public final class MemberTable {
         if (remembered >= 0) {
             forget(byIdentity.get(remembered));
         }
-        Member member = new Member(identity, nowNanos);
+        Member member = new Member(identity, copies, nowNanos);
         listed.add(-indexOf(listed, identity) - 1, member);
         listedByIdentity.put(identity, member);
         byIdentity.add(-indexOf(byIdentity, identity) - 1, member);
@@ -341,6 +397,7 @@ public final class MemberTable {
 
     private void remove(Member member) {
         member.isListed = false;
+        refilling.remove(member);
         member.announcements.outdate();
         setReport(member, null);
         listed.remove(indexOf(listed, member.identity()));

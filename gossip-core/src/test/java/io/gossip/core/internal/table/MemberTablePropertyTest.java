@@ -131,7 +131,7 @@ class MemberTablePropertyTest {
     }
 
     private static MemberTable newTable() {
-        return new MemberTable(SELF, MemberTablePropertyTest::isGenerated, 0);
+        return new MemberTable(SELF, MemberTablePropertyTest::isGenerated, id -> Copy.WHOLE, 0);
     }
 
     /** Empties the model, and returns the identities of the other members. */

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class MemberTableTest {
     private static final NodeIdentity OTHER = identity(2);
 
-    private final MemberTable table = new MemberTable(identity(5), id -> false, 0);
+    private Copy copy = Copy.REFILLING;
+    private final MemberTable table = new MemberTable(identity(5), id -> false, id -> copy, 0);
     private final Member other = apply(new ClusterEvent.MemberJoined(OTHER)).member();
 
     private static NodeIdentity identity(int number) {
@@ -40,11 +41,31 @@ class MemberTableTest {
     void anAnnouncementOutlastsAResetUntilItShouldHaveArrivedAgain() {
         keys(false, 5, 0, set(GROUP, "g", 5));
 
-        keys(true, 7, 9, set("colour", "green", 7));
+        keys(true, 20, 9, set("colour", "green", 20));
+        assertThat(table.endRefills()).isEmpty();
         assertThat(other.announced(GROUP)).isEqualTo("g");
 
-        assertThat(keys(false, 9, 9)).isEqualTo(new MemberEvent.KeysChanged(other, false, List.of(), List.of(GROUP)));
+        copy = Copy.WHOLE;
+        assertThat(table.endRefills())
+                .containsExactly(
+                        new MemberEvent.KeysChanged(other, false, List.of(), List.of(GROUP)),
+                        new MemberEvent.Refilled(other));
         assertThat(other.announced(GROUP)).isNull();
+        assertThat(table.endRefills()).isEmpty();
+    }
+
+    @Test
+    void anAnnouncementThatDoesNotReturnAfterAnEvictionIsDropped() {
+        keys(false, 5, 0, set(GROUP, "g", 5));
+        copy = Copy.EVICTED;
+        keys(true, 0, 0);
+        copy = Copy.REFILLING;
+        apply(new ClusterEvent.MemberAlive(OTHER));
+        assertThat(other.announces(GROUP)).isTrue();
+
+        copy = Copy.WHOLE;
+        table.endRefills();
+        assertThat(other.announces(GROUP)).isFalse();
     }
 
     @Test
@@ -78,6 +99,7 @@ class MemberTableTest {
     void aMemberStaysOnTheBusWhileItsRewrittenKeyIsInALaterPartOfAReset() {
         keys(false, 5, 0, set(ReservedKeys.BUS, "{}", 5));
 
+        copy = Copy.WHOLE; // according to a relay that is behind
         keys(true, 600, 500, set("colour", "green", 600));
 
         assertThat(other.announces(ReservedKeys.BUS)).isTrue();

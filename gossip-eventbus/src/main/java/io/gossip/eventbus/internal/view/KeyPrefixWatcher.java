@@ -91,8 +91,9 @@ final class KeyPrefixWatcher implements Handler<KeyPrefixWatcher.Batch> {
     }
 
     /**
-     * A copy also starts again if the view has skipped the member's removal or a local restart. That is no reset for the engine if
-     * the owner has never collected an entry. The evicted keys of a member that is not live do not return.
+     * The engine reports refills. But a handler can also know a later version than the engine, if the view has skipped the member's
+     * removal or a local restart. That is no reset if the owner has never collected an entry. The evicted keys of a member that is not
+     * live do not return.
      */
     private static boolean mayReturn(NodeIdentity identity, long version, SnapshotUpdate update) {
         return update.refilling().contains(identity)

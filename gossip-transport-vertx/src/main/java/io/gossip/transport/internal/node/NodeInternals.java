@@ -123,15 +123,6 @@ public abstract class NodeInternals {
      */
     public abstract void execute(Runnable task);
 
-    /** Returns whether a member's keys may still be on their way after a reset. Call it on the node's context. */
-    public abstract boolean isRefilling(NodeIdentity member);
-
-    /** Returns whether all requests for a member's first keys have gone unanswered. Call it on the node's context. */
-    public abstract boolean isUnanswered(NodeIdentity member);
-
-    /** Returns whether the first transfer of a member's keys is unfinished. Call it on the node's context. */
-    public abstract boolean isInTransit(NodeIdentity member);
-
     /** Calls an observer on the node's context when the pause of a member has changed. Returns the action that removes it. */
     public abstract Runnable observePauses(Runnable observer);
 

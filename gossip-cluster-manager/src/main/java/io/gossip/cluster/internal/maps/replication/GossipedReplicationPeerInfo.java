@@ -92,9 +92,9 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
         return member.announced(ENDPOINT).isPresent();
     }
 
-    /** {@return whether a member whose keys are still arriving may replicate the maps} The capabilities of a plain node rule that out. */
-    public boolean mayReplicate() {
-        return replicates() || supportsSyncRequests() || !member.announces(Capabilities.KEY.name());
+    /** {@return whether keys of a new member are missing, and may show that it replicates} The capabilities of a plain node rule that out. */
+    public boolean mayReplicateUnseen() {
+        return member.copy().lacksFirstKeys() && (replicates() || supportsSyncRequests() || !member.hasCapabilities());
     }
 
     /** {@return the member's peer port; not above 0 if it has none} */
