@@ -884,14 +884,16 @@
                   <!--
                     Left out of "all":
                     processing: complains about annotations that no processor claims, which is most of them;
+                    path: only the legacy API of javac, which .ci/run uses, reports that a module with only tests has no target/classes;
                     requires-automatic: not every library is a named module yet;
                     classfile: Vert.x classes refer to annotations that are not on the class path.
                   -->
-                  <arg>-Xlint:all,-processing,-requires-automatic,-classfile</arg>
+                  <arg>-Xlint:all,-processing,-path,-requires-automatic,-classfile</arg>
                   <arg>-Werror</arg>
                   <!-- Both are what Error Prone asks for. -->
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDprocloader=SharedProcessorLoader</arg> <!-- Optional: see .ci/SharedProcessorLoader.java. -->
                   <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>

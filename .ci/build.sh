@@ -16,6 +16,15 @@ if grep -qsE '\[(always|madvise)]' /sys/kernel/mm/transparent_hugepage/enabled; 
   export CI_JVM_OPTION=-XX:+UseTransparentHugePages
 fi
 
+# For a JVM that mostly waits, or computes for up to a minute or two: the optimizing JIT compiler would cost more than it saves.
+readonly SHORT_JVM=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m)
+
+# For longer computations. Simulations and linters spread their time over thousands of methods, and with less inlining and fewer loop
+# optimizations, the optimizing compiler gets through them much sooner.
+# shellcheck disable=SC2034 # used by the scripts
+readonly LONG_JVM=(-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=4 -XX:TypeProfileLevel=0
+  -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0)
+
 # Prints the files that a commit of this tree would have, separated by NUL.
 source_files() {
   local file
@@ -30,10 +39,10 @@ copy_sources() { # DIRECTORY
 }
 
 # Runs goals on modules that are built up to a phase. In a step of .ci/run they already are, and other steps are reading their
-# files, so nothing is built there.
+# files, so nothing is built there, and Surefire gets the JVM options in TEST_JVM, or else SHORT_JVM.
 maven_after() { # PHASE MODULES ARGUMENT...
   local options=(-am "$1")
-  [[ -z ${CI_STEP:-} ]] || options=(-T1 "-DtempDir=surefire-$CI_STEP")
+  [[ -z ${CI_STEP:-} ]] || options=(-T1 "-DtempDir=surefire-$CI_STEP" "-Dgossip.unit.jvmOptions=${TEST_JVM:-${SHORT_JVM[*]}}")
   mvn -B -ntp -Dstyle.color=never -pl "$2" "${options[@]}" "${@:3}"
 }
 

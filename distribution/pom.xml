@@ -174,6 +174,9 @@
             <gossip.build>offline=${settings.offline}</gossip.build> <!-- with a prefix, since only text may stand here -->
             <gossip.tarball>${project.build.directory}/gossip-${project.version}.tar.gz</gossip.tarball>
           </systemPropertyVariables>
+          <environmentVariables>
+            <JAVA_OPTS>-XX:TieredStopAtLevel=1</JAVA_OPTS> <!-- for the many short runs of the launcher -->
+          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -16,10 +16,14 @@ import java.util.concurrent.CompletableFuture;
 
 /** A JVM that runs one random scenario after the other. Simulations cannot overlap within a JVM, so each core needs one. */
 final class Worker implements AutoCloseable {
+    /** The tuning that {@code .ci/build.sh} chooses. Other options might write to the output, which carries the reports. */
+    private static final String INHERITED_OPTIONS =
+            "-XX:(.*HugePages|\\w*(Inline|Loop|TypeProfile|Metaspace)\\w*=\\w+)";
+
     private final boolean isShortLived;
     private Process process;
 
-    /** @param isShortLived whether to do without the optimizing compiler, which takes about two CPU minutes */
+    /** @param isShortLived whether to do without the optimizing compiler, which pays off only after a minute or two */
     Worker(boolean isShortLived) {
         this.isShortLived = isShortLived;
         process = start();
@@ -30,7 +34,7 @@ final class Worker implements AutoCloseable {
         try {
             List<String> command = new ArrayList<>(List.of(java));
             ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                    .filter(option -> option.endsWith("HugePages"))
+                    .filter(option -> option.matches(INHERITED_OPTIONS))
                     .forEach(command::add);
             Collections.addAll(
                     command,
@@ -39,6 +43,7 @@ final class Worker implements AutoCloseable {
                     "-Xmn256m",
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=" + (isShortLived ? 1 : 4),
+                    "-XX:ReservedCodeCacheSize=240m", // level 1 defaults to 48 MB, and evicts code that is still needed
                     "-XX:-OmitStackTraceInFastThrow", // keeps the texts of exceptions repeatable
                     "-Dslf4j.internal.verbosity=ERROR",
                     "-cp",
