@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.microraft;
 
+import io.gossip.transport.internal.timer.TimerScheduler;
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.state.FollowerState;
 import io.microraft.impl.state.LeaderState;
@@ -21,15 +22,19 @@ import org.jspecify.annotations.Nullable;
  * numbers it refers to. Not thread-safe.
  */
 final class FollowerLinks {
-    private record Link(FollowerState follower, BatchPacer batches, SlowSnapshotTransferWorkaround chunks) {}
+    private record Link(
+            FollowerState follower, BatchPacer batches, SlowSnapshotTransferWorkaround chunks, CommitPacer commits) {}
 
     private final RaftState state;
     private final Supplier<BatchPacer> pacers;
+    private final PatchedMicroRaftNode.Wiring wiring;
     private final Map<RaftEndpoint, Link> links = new HashMap<>();
+    private boolean isStopped;
 
-    FollowerLinks(RaftState state, Supplier<BatchPacer> pacers) {
+    FollowerLinks(RaftState state, Supplier<BatchPacer> pacers, PatchedMicroRaftNode.Wiring wiring) {
         this.state = state;
         this.pacers = pacers;
+        this.wiring = wiring;
     }
 
     /** {@return what to send in place of a message} */
@@ -39,6 +44,33 @@ final class FollowerLinks {
             link.chunks.sent(request);
         }
         return link != null && message instanceof AppendEntriesRequest request ? link.batches.paced(request) : message;
+    }
+
+    /** Sends the result of {@link #outgoing}. */
+    void send(RaftEndpoint target, RaftMessage message) {
+        Link link = linkTo(target);
+        if (link == null) {
+            wiring.sender().accept(target, message);
+        } else {
+            link.commits.send(message, state.effectiveGroupMembers().getLogIndex());
+        }
+    }
+
+    /** Discards the messages that are held. */
+    void stop() {
+        isStopped = true;
+    }
+
+    /** Its timer does nothing once the leadership or the follower's membership has ended. */
+    private CommitPacer newCommitPacer(RaftEndpoint member) {
+        int term = state.term();
+        TimerScheduler whileLinked = (millis, task) -> wiring.timers().setTimer(millis, () -> {
+            if (!isStopped && state.term() == term && linkTo(member) != null) {
+                task.run();
+            }
+        });
+        return new CommitPacer(
+                whileLinked, wiring.nanoTime(), message -> wiring.sender().accept(member, message));
     }
 
     /** {@return what to pass to the Raft node in place of a message} */
@@ -78,7 +110,7 @@ final class FollowerLinks {
         Link link = links.get(member);
         if (link == null || link.follower != follower) {
             links.keySet().retainAll(state.members());
-            link = new Link(follower, pacers.get(), new SlowSnapshotTransferWorkaround());
+            link = new Link(follower, pacers.get(), new SlowSnapshotTransferWorkaround(), newCommitPacer(member));
             links.put(member, link);
         }
         return link;

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class QuietPreVoteTest {
@@ -63,38 +62,5 @@ class QuietPreVoteTest {
     private static boolean isInMethodThatLogs() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("preCandidate")));
-    }
-
-    private static final class EmptyHost implements PatchedMicroRaftNode.Host {
-        @Override
-        public Object apply(long index, Object operation) {
-            return operation;
-        }
-
-        @Override
-        public List<?> snapshot() {
-            return List.of();
-        }
-
-        @Override
-        public void install(long index, List<Object> chunks) {}
-
-        @Override
-        public void leaderChanged() {}
-
-        @Override
-        public Object newTermOperation(@Nullable Object unapplied) {
-            return "new term";
-        }
-
-        @Override
-        public long sizeOf(Object operation) {
-            return 0;
-        }
-
-        @Override
-        public long stateBytes() {
-            return 0;
-        }
     }
 }
