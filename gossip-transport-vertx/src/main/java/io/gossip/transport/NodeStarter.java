@@ -375,7 +375,7 @@ final class NodeStarter {
                         "Using the slower Java implementation of zstd, because the native one cannot be loaded: "
                                 + reason));
         driver.begin(addressHints.isClusterManager());
-        if (port != null && port == null) { // otherwise the crash detector announces it
+        if (port != null && !options.isLifeLine()) { // otherwise the crash detector announces it
             driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
         }
         if (!addressHints.isClusterManager()) {
