@@ -46,11 +46,6 @@ public record ProbeTimes(
                 && gapMillis > gossipIntervalMillis + Math.max(silenceTimeoutMillis, gossipIntervalMillis);
     }
 
-    /** {@return how long a verdict waits for the refusal of a knock; 0 if the silence timeout has no room for that} */
-    long lateRefusalMillis() {
-        return refusalDelayMillis <= silenceTimeoutMillis / 2 ? refusalDelayMillis * 11 / 10 : 0;
-    }
-
     /** Leaves out the time for which the operating system has held a refusal back, if it has. */
     long roundTripMillis(long refusedAfterMillis) {
         return refusedAfterMillis < refusalDelayMillis ? refusedAfterMillis : refusedAfterMillis - refusalDelayMillis;

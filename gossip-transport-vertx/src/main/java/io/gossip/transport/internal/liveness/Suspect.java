@@ -288,7 +288,6 @@ final class Suspect {
         private boolean isReported;
         private long respondedMillis;
         private int probes;
-        private long firstKnockMillis;
         private long datagramsAtFirstKnock;
 
         void watch(boolean isReportedNow) {
@@ -340,8 +339,6 @@ final class Suspect {
             } else if (probes < PROBES) {
                 probe(isWitness);
                 after(times.probeMillis());
-            } else if (nowMillis - firstKnockMillis < times.lateRefusalMillis()) {
-                after(times.probeMillis());
             } else {
                 close();
                 verdict = Verdict.UNREACHABLE;
@@ -357,7 +354,6 @@ final class Suspect {
 
         private void probe(boolean isWitness) {
             if (probes <= 1) {
-                firstKnockMillis = nowMillis;
                 datagramsAtFirstKnock = facts.datagrams();
             }
             // A report stands for the probes that preceded it.

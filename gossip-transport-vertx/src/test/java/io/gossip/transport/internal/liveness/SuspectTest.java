@@ -26,16 +26,12 @@ class SuspectTest {
             NEIGHBOUR LINE_RESPONDED                  | SILENT    | RELAYED              | {}
             NEIGHBOUR LINE_RESPONDED                  | SILENT    | CUT_OFF              | {}
             NEIGHBOUR LINE_RESPONDED                  | SILENT    | CUT_OFF PAIR         | {UNREACHABLE=3000}
-            NEIGHBOUR LINE_RESPONDED                  | SILENT    | WINDOWS              | {UNREACHABLE=3500}
             NEIGHBOUR LINE_RESPONDED                  | REFUSES   | NONE                 | {}
-            NEIGHBOUR LINE_RESPONDED                  | REFUSES   | WINDOWS              | {}
             NEIGHBOUR LINE_RESPONDED                  | ACCEPTS   | NONE                 | {PAUSED=1600, LONG_PAUSED=6050}
             NEIGHBOUR LINE_RESPONDED                  | ACCEPTS   | RETURNS              | {PAUSED=1600, NOT_PAUSED=5000}
             NEIGHBOUR LINE_RESPONDED UNWATCHED@2000   | SILENT    | NONE                 | {}
             NEIGHBOUR                                 | SILENT    | NONE                 | {}
             SILENCE_REPORTED@1599                     | SILENT    | NONE                 | {UNREACHABLE=3000}
-            SILENCE_REPORTED@1599                     | SILENT    | WINDOWS              | {UNREACHABLE=3800}
-            SILENCE_REPORTED@1599                     | REFUSES   | WINDOWS              | {}
             HALFWAY@4000                              | ACCEPTS   | NONE                 | {PAUSED=4300, LONG_PAUSED=6050}
             HALFWAY@4000                              | SILENT    | NONE                 | {}
             RESUMED                                   | SILENT    | NONE                 | {UNREACHABLE=1800}
