@@ -31,7 +31,7 @@ class RefusedLifeLineTest {
 
     @ParameterizedTest
     @CsvSource({"2, 1", "5, 4"})
-    void aCrashBeforeTheLifeLineHasConnectedIsConfirmed(int size, int withinSeconds) {
+    void aCrashBeforeTheLifeLineHasConnectedIsDetected(int size, int withinSeconds) {
         Simulation.run(1, simulation -> {
             addHosts(simulation, size);
             Host last = hosts.remove(size - 1);
@@ -84,6 +84,37 @@ class RefusedLifeLineTest {
             assertThat(deaths).isEmpty();
             assertThat(members).allMatch(member -> liveCount(simulation, member) == 3);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aPartitionByARejectingFirewallDoesNotShortenTheNodeLeftDelay(int size) {
+        Simulation.run(1, simulation -> {
+            addHosts(simulation, size);
+            rejectBetweenTheLastHostAndTheOthers(Port.PEER);
+            List<Member> members = hosts.stream()
+                    .map(host -> host.start(new GossipNodeOptions()
+                            .addSeedNode(hosts.get(0).gossipAddress())
+                            .setNodeLeftDelay(ofMinutes(5))))
+                    .toList();
+            simulation.sleep(ofSeconds(5));
+
+            rejectBetweenTheLastHostAndTheOthers(Port.GOSSIP);
+            simulation.sleep(ofSeconds(30));
+
+            assertThat(members).allSatisfy(member -> {
+                assertThat(member.reachable()).hasSizeLessThan(size);
+                assertThat(member.manager().getNodes()).hasSize(size);
+            });
+        });
+    }
+
+    private void rejectBetweenTheLastHostAndTheOthers(Port port) {
+        Host last = hosts.get(hosts.size() - 1);
+        for (Host other : hosts.subList(0, hosts.size() - 1)) {
+            last.reject(other, port);
+            other.reject(last, port);
+        }
     }
 
     private void addHosts(Simulation simulation, int size) {

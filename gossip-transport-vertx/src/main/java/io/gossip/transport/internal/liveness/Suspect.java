@@ -13,16 +13,17 @@ import org.jspecify.annotations.Nullable;
  * cause                  peer port   and                                           verdict
  * heartbeat is overdue   silent      this node hears others                        UNREACHABLE
  *                        accepts     the heartbeat stands still despite SYNs       PAUSED, LONG_PAUSED
- *                        refuses                                                   none
+ *                        refuses     if it is reported, as a refused life line     none, UNREACHABLE
  * this node has resumed  no accept   the heartbeat stands still despite SYNs       UNREACHABLE
  * life line has closed   refuses     no datagram; longer if the UDP port is open   CRASHED
  * crash is reported      refuses     no datagram                                   CRASHED
- * life line is refused   refuses     UDP port closed; no datagram, no heartbeat    CRASHED
+ * life line is refused   refuses     UDP port closed; no datagram, no heartbeat    UNREACHABLE
  * the last three         successor                                                 REPLACED
  * </pre>
  *
  * <p>The kernel of a paused process accepts connections and holds its UDP port. A firewall, or a proxy that has exited, refuses
- * them while the member runs. So neither a timeout nor a refusal alone proves that a process has ended.
+ * them while the member runs. So neither a timeout nor a refusal alone proves that a process has ended. A firewall can close both
+ * ports, so {@code CRASHED} also needs a life line that some member has seen close.
  *
  * <p>The checks overlap, because a paused member can crash or lose its machine. Each has its own pace, but a response counts
  * for all, whichever asked for it. Silence is counted in probes instead of time, so a pause of this node does not shorten it.
@@ -88,7 +89,7 @@ final class Suspect {
 
     /** Why a crash is suspected. */
     enum Cause {
-        /** The life line cannot connect. Behind a rejecting firewall, that is always so. */
+        /** The peer port refuses a life line or a knock. Behind a rejecting firewall, that is always so. */
         REFUSED,
         /** Another member has confirmed the crash, or a later generation is live at the address. */
         REPORTED,
@@ -172,14 +173,9 @@ final class Suspect {
             case RESUMED -> resume.begin();
             case CRASH_REPORTED -> crash.begin(Cause.REPORTED);
             case LINE_CLOSED -> crash.begin(Cause.CLOSED);
-            case LINE_REFUSED -> {
-                if (!mayBePartitioned()) {
-                    crash.begin(Cause.REFUSED);
-                }
-            }
+            case LINE_REFUSED -> checkRefusal();
             case LINE_RESPONDED -> {
                 crash.refutations = 0;
-                silence.precedesWatch = false;
                 silence.wasConnected = silence.isWatched;
                 silence.responded();
             }
@@ -190,7 +186,12 @@ final class Suspect {
                 resume.close();
                 silence.responded();
             }
-            case KNOCK_REFUSED -> silence.responded();
+            case KNOCK_REFUSED -> {
+                if (silence.isReported && !silence.wasConnected) {
+                    checkRefusal();
+                }
+                silence.responded();
+            }
             case IDENTIFIED_SUCCESSOR -> crash.end(Verdict.REPLACED);
             case IDENTIFIED_NO_SUCCESSOR -> crash.retryIf(crash.isOutdated);
             case IDENTIFY_CLOSED -> crash.retryIf(true);
@@ -233,12 +234,11 @@ final class Suspect {
         return crash.cause;
     }
 
-    /**
-     * A firewall that begins to reject everything closes both ports, as a crash does. But it leaves a neighbour's own life line open,
-     * and the members behind that neighbour have long been silent when they take its place.
-     */
-    private boolean mayBePartitioned() {
-        return facts.incomingLine() != Line.NONE || silence.precedesWatch;
+    /** A firewall that begins to reject everything closes both ports, as a crash does. But it leaves a neighbour's own life line open. */
+    private void checkRefusal() {
+        if (facts.incomingLine() == Line.NONE) {
+            crash.begin(Cause.REFUSED);
+        }
     }
 
     private Check next() {
@@ -284,8 +284,7 @@ final class Suspect {
 
         boolean isWatched;
         boolean wasConnected;
-        boolean precedesWatch;
-        private boolean isReported;
+        boolean isReported;
         private long respondedMillis;
         private int probes;
         private long datagramsAtFirstKnock;
@@ -293,7 +292,6 @@ final class Suspect {
         void watch(boolean isReportedNow) {
             if (!isWatched) {
                 isWatched = true;
-                precedesWatch = facts.silenceMillis() > 2 * facts.times().roundMillis();
                 // A heartbeat that was still being relayed may have revived it, and no new connection can succeed then.
                 wasConnected = facts.hasOwnReport();
                 respondedMillis = nowMillis;
@@ -307,6 +305,7 @@ final class Suspect {
 
         void unwatch() {
             isWatched = false;
+            isReported = false;
             wasConnected = false;
             probes = 0;
             close();
@@ -609,6 +608,11 @@ final class Suspect {
                 end(null);
             } else if (facts.incomingLine() == Line.IN_USE) {
                 end(null); // if that connection closes too, it starts a new check
+            } else if (mayBeFirewall) {
+                end(Verdict.UNREACHABLE);
+                if (verdict != null && !silence.isReported && facts.times().detectsSilence()) {
+                    actions.add(Action.REPORT_SILENCE);
+                }
             } else {
                 end(Verdict.CRASHED);
             }

@@ -167,9 +167,8 @@ public final class TcpConnectionCrashDetector {
 
         @Override
         public void gone(NodeIdentity member, Suspect.Cause cause) {
-            // Several members may have crashed together. If the next neighbour refuses too, a firewall is not the
-            // likely
-            // cause, unless this one has refused all along.
+            // Several members may have crashed together. If the next neighbour refuses too,
+            // a firewall is not the likely cause, unless this one has refused all along.
             Outgoing link = outgoing.get(member);
             neighbourJustCrashed = link != null && link.mayHaveBeenOpen && cause != Suspect.Cause.REFUSED;
             node.gone(member);

@@ -59,6 +59,7 @@ final class LivenessFixture implements PeerPortConnectionHandle.Network, TimerSc
     final List<Attempt> attempts = new ArrayList<>();
     final List<GossipAddress> synTargets = new ArrayList<>();
     final List<NodeIdentity> gone = new ArrayList<>();
+    final List<NodeIdentity> unreachable = new ArrayList<>();
     final Map<String, String> written = new TreeMap<>();
     private final Map<Long, Due> timers = new TreeMap<>();
     boolean isUdpPortClosed = true;
@@ -148,7 +149,7 @@ final class LivenessFixture implements PeerPortConnectionHandle.Network, TimerSc
 
     @Override
     public void unreachable(NodeIdentity member) {
-        throw new AssertionError("the detection of lost machines is turned off");
+        unreachable.add(member);
     }
 
     @Override

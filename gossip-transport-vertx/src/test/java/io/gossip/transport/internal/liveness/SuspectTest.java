@@ -56,13 +56,15 @@ class SuspectTest {
             LINE_REFUSED                              | REFUSES   | NONE                 | {}
             LINE_REFUSED                              | REFUSES   | PAIR                 | {}
             LINE_REFUSED                              | REFUSES   | LATER_GENERATION     | {}
-            LINE_REFUSED                              | REFUSES   | UDP_CLOSED PAIR      | {CRASHED=50}
-            LINE_REFUSED                              | REFUSES   | UDP_CLOSED           | {CRASHED=1250}
+            LINE_REFUSED                              | REFUSES   | UDP_CLOSED PAIR      | {UNREACHABLE=50}
+            LINE_REFUSED                              | REFUSES   | UDP_CLOSED           | {UNREACHABLE=1250}
             LINE_REFUSED                              | REFUSES   | UDP_CLOSED RELAYED   | {}
             LINE_REFUSED                              | REFUSES   | UDP_CLOSED CONNECTED | {}
             LINE_REFUSED                              | REFUSES   | UDP_CLOSED IDLE_LINE | {}
-            NEIGHBOUR LINE_REFUSED@5000               | REFUSES   | UDP_CLOSED           | {CRASHED=6250}
-            NEIGHBOUR@5000 LINE_REFUSED@5000          | REFUSES   | UDP_CLOSED           | {}
+            NEIGHBOUR@5000 LINE_REFUSED@5000          | REFUSES   | UDP_CLOSED           | {UNREACHABLE=6250}
+            SILENCE_REPORTED@1599                     | REFUSES   | UDP_CLOSED           | {UNREACHABLE=2850}
+            SILENCE_REPORTED@1599                     | REFUSES   | UDP_CLOSED RELAYED   | {}
+            SILENCE_REPORTED@1599                     | REFUSES   | NONE                 | {}
             LINE_REFUSED LINE_CLOSED@100              | REFUSES   | UDP_CLOSED           | {CRASHED=150}
             LINE_REFUSED CRASH_REPORTED@100           | REFUSES   | UDP_CLOSED           | {CRASHED=150}
             KNOCK_ACCEPTED@4000 LINE_CLOSED@4500      | REFUSES   | UDP_CLOSED           | {PAUSED=4300, CRASHED=4550}

@@ -166,7 +166,7 @@ class TcpConnectionCrashDetectorTest {
     }
 
     @Test
-    void refusedLifeLineIsACrashOnlyOnceTheUdpPortIsClosed() {
+    void refusedLifeLineIsADeathOnlyOnceTheUdpPortIsClosed() {
         NodeIdentity p = fixture.joins("p");
         fixture.isUdpPortClosed = false;
         for (int tries = 1; tries < 5; tries++) {
@@ -174,14 +174,16 @@ class TcpConnectionCrashDetectorTest {
             fixture.failsToConnect(p);
             fixture.advance(5_000);
         }
-        assertThat(fixture.gone).isEmpty();
+        assertThat(fixture.unreachable).isEmpty();
 
         fixture.isUdpPortClosed = true;
         fixture.last().listener().ended(PeerPortConnectionHandle.End.REFUSED);
         fixture.failsToConnect(p);
         fixture.advance(50);
 
-        assertThat(fixture.written).containsEntry(ReservedKeys.GONE, p.toString());
+        assertThat(fixture.unreachable).containsExactly(p);
+        assertThat(fixture.gone).isEmpty();
+        assertThat(fixture.written).doesNotContainKey(ReservedKeys.GONE);
         assertThat(fixture.openProbes).isZero();
     }
 
