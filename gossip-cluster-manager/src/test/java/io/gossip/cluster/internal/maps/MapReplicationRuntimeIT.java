@@ -135,6 +135,10 @@ class MapReplicationRuntimeIT {
         first.map().put("key", KILOBYTE.repeat(100)).await();
 
         assertThat(second.map().get("key").await()).isEqualTo(KILOBYTE.repeat(100));
+        assertThat(first.node()
+                        .withState(access -> access.keys(access.self(), ReservedKeys.PEER_PORT))
+                        .await())
+                .hasSize(1);
     }
 
     @Test
