@@ -10,7 +10,10 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Network;
+import io.gossip.junit.internal.simulation.Port;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -51,10 +54,12 @@ class RefillTest {
             var seen = requireNonNull(table.find(identity));
             fleet.simulation.await(() -> seen.isLive() && seen.copy().isRefilling());
             List<Object> published = new ArrayList<>();
+            List<Connection> links = List.of();
             while (seen.copy().isRefilling() && published.size() < 600) {
                 assertThat(seen.announces(KEPT))
                         .as("the rewritten announcement")
                         .isTrue();
+                links = peerConnections(fleet, reader, owner);
                 int number = published.size();
                 published.add(number);
                 fleet.at(
@@ -71,7 +76,18 @@ class RefillTest {
             fleet.simulation.sleep(ofSeconds(5));
             assertThat(published).hasSizeGreaterThan(5);
             assertThat(received).isEqualTo(published);
+            assertThat(links)
+                    .as("the end of a refill does not interrupt map replication")
+                    .isNotEmpty()
+                    .allMatch(Connection::isOpen);
         });
+    }
+
+    private static List<Connection> peerConnections(Fleet fleet, Member one, Member other) {
+        Network network = fleet.simulation.network();
+        List<Connection> both = new ArrayList<>(network.connections(one.host(), other.host(), Port.PEER));
+        both.addAll(network.connections(other.host(), one.host(), Port.PEER));
+        return both;
     }
 
     private void rewriteDuringPartition(Fleet fleet, Member owner) {

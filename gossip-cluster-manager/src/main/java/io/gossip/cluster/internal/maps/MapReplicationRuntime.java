@@ -233,7 +233,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
             if (state.member().hasLeft()) {
                 replica.synchronizeAgain(); // it may have reached only the member that took its entries
             }
-        } else { // removed, or no longer trusted
+        } else if (event instanceof MemberEvent.Removed || event instanceof MemberEvent.SignerRevoked) {
             fallback.forget(member);
             replica.disconnect(member.identity());
         }
