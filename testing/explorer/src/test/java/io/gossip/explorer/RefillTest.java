@@ -34,6 +34,7 @@ class RefillTest {
     private static final String WITHDRAWN = ReservedKeys.PREFIX + "withdrawn";
 
     private final List<Object> received = new ArrayList<>();
+    private final List<Object> jobs = new ArrayList<>();
 
     /** The owner is either silent and still listed, or has left the bus and lost its routes. */
     @ParameterizedTest
@@ -64,6 +65,8 @@ class RefillTest {
                 published.add(number);
                 fleet.at(
                         reader, vertx -> Future.succeededFuture(vertx.eventBus().publish("news", number)));
+                fleet.at(
+                        reader, vertx -> Future.succeededFuture(vertx.eventBus().send("jobs", number)));
                 fleet.simulation.sleep(ofMillis(100));
             }
 
@@ -76,11 +79,23 @@ class RefillTest {
             fleet.simulation.sleep(ofSeconds(5));
             assertThat(published).hasSizeGreaterThan(5);
             assertThat(received).isEqualTo(published);
+            assertThat(jobs).as("messages avoid the unregistered consumer").isEqualTo(published);
             assertThat(links)
                     .as("the end of a refill does not interrupt map replication")
                     .isNotEmpty()
                     .allMatch(Connection::isOpen);
+            assertGetsJobsAgain(fleet, reader, owner);
         });
+    }
+
+    private static void assertGetsJobsAgain(Fleet fleet, Member reader, Member owner) {
+        List<Object> share = new ArrayList<>();
+        consume(fleet, owner, "jobs", share);
+        fleet.at(
+                reader,
+                vertx -> Future.succeededFuture(vertx.eventBus().send("jobs", 1).send("jobs", 2)));
+        fleet.simulation.sleep(ofSeconds(1));
+        assertThat(share).hasSize(1);
     }
 
     private static List<Connection> peerConnections(Fleet fleet, Member one, Member other) {
@@ -93,13 +108,15 @@ class RefillTest {
     private void rewriteDuringPartition(Fleet fleet, Member owner) {
         consume(fleet, owner, "news", received);
         MessageConsumer<Object> closed = consume(fleet, owner, "closed", new ArrayList<>());
+        MessageConsumer<Object> retired = consume(fleet, owner, "jobs", jobs);
+        consume(fleet, fleet.data.get(1), "jobs", jobs);
         announce(fleet, owner, KEPT, Optional.of("old"));
         announce(fleet, owner, WITHDRAWN, Optional.of("old"));
         fleet.simulation.sleep(ofSeconds(2));
 
         Fault partition = fleet.simulation.network().partition(List.of(owner.host()));
         announce(fleet, owner, WITHDRAWN, Optional.empty());
-        fleet.at(owner, vertx -> closed.unregister());
+        fleet.at(owner, vertx -> Future.all(closed.unregister(), retired.unregister()));
         fleet.at(
                 owner,
                 vertx -> requireNonNull(owner.node()).withState(access -> {

@@ -116,6 +116,9 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     /** The node ids of the {@linkplain #isKept kept} members, for other threads. Nothing here is decided by it. */
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
 
+    /** The node ids of the members with former consumers, from before the bus gets those until after it has lost them. */
+    private final Set<String> refilling = ConcurrentHashMap.newKeySet();
+
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private volatile boolean keepsMessages;
     private volatile boolean keepsPausedConsumers;
@@ -190,6 +193,11 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
             isAcknowledgementDue = true;
         }
         roster.endStep();
+        for (MemberEvent event : events) {
+            if (event instanceof MemberEvent.Refilled || event instanceof MemberEvent.Removed) {
+                refilling.remove(nodeId(event.member()));
+            }
+        }
     }
 
     /** Sets whether silent members keep their consumers. */
@@ -223,6 +231,11 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     @Override
     public Set<String> paused() {
         return Collections.unmodifiableSet(pauses.keySet());
+    }
+
+    @Override
+    public Set<String> refilling() {
+        return Collections.unmodifiableSet(refilling);
     }
 
     /** Lists the consumers of a member in a long pause too, because the bus can keep requests away from them. */
@@ -350,7 +363,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
         if (event instanceof MemberEvent.KeysChanged keys) {
             if (keys.reset()) {
                 forgetConsumers(member);
-                index(member, member.formerConsumers());
+                indexFormerConsumers(member);
             }
             keys.changes().forEach(change -> keyChanged(member, change.key(), Member.valueOf(change)));
             if (keys.concerns(EventBusReservedKeys.CLOSING)) {
@@ -384,8 +397,16 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     }
 
     private void indexConsumers(Member member) {
-        index(member, member.formerConsumers());
+        indexFormerConsumers(member);
         index(member, keysByPrefix.apply(member.identity(), EventBusReservedKeys.CONSUMERS));
+    }
+
+    private void indexFormerConsumers(Member member) {
+        List<KeyMutation> former = member.formerConsumers();
+        if (!former.isEmpty()) {
+            refilling.add(nodeId(member));
+            index(member, former);
+        }
     }
 
     private void index(Member member, List<KeyMutation> entries) {

@@ -60,7 +60,7 @@ public final class BusConnections {
 
     /** {@return views of the members that requests should avoid, the worst choice first} */
     List<Set<String>> avoided() {
-        return List.of(recipients.silent(), stalled.nodeIds(), recipients.paused());
+        return List.of(recipients.silent(), stalled.nodeIds(), recipients.paused(), recipients.refilling());
     }
 
     /** {@return the socket for the bus} Each call of the dialer opens a real one to the same address. */

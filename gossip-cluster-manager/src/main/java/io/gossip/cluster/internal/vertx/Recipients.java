@@ -17,6 +17,9 @@ public interface Recipients {
     /** {@return a view of the paused members} */
     Set<String> paused();
 
+    /** {@return a view of the members whose keys are arriving again, so that some of their consumers may no longer exist} */
+    Set<String> refilling();
+
     /** Calls an observer on any thread after a member was unlisted, or {@link #silent} or {@link #keepsMessages} has changed. Returns the action that removes it. */
     Runnable observe(Runnable observer);
 }
