@@ -69,6 +69,36 @@ class ElectionTest {
         });
     }
 
+    /** The common pause aligns the timers of the followers, so that they miss the leader at the same moment. */
+    @Test
+    void aFailoverWithTheLongestElectionTimeoutEndsBeforeAHoldersOperationsFail() {
+        for (int seed = 1; seed <= 3 * RUNS; seed++) {
+            DurableCluster.run(seed, cluster -> {
+                cluster.options.setDefaults("0.7").setConsistentDataDir(null);
+                cluster.form(3);
+                for (int alarm = 0; alarm < 4; alarm++) {
+                    cluster.member(cluster.leader(0)).pause().endAfter(ofSeconds(3));
+                    cluster.sleep(5);
+                }
+                IntStream.range(0, 3)
+                        .forEach(host -> cluster.member(host).pause().endAfter(ofMillis(500)));
+                cluster.sleep(2);
+                int leader = cluster.leader(0);
+
+                cluster.powerOff(leader);
+                Future<Long> read = cluster.submit(
+                        (leader + 1) % 3, data -> data.counter("counter").get());
+
+                assertThat(cluster.simulation.runUntil(read::succeeded, ofSeconds(3)))
+                        .as("an early failover")
+                        .isFalse();
+                assertThat(cluster.simulation.runUntil(read::succeeded, ofSeconds(2)))
+                        .as("a failover within 5 s")
+                        .isTrue();
+            });
+        }
+    }
+
     private static void starve(Simulation simulation, Member member, SplittableRandom random, int longestMillis) {
         simulation.after(ofMillis(random.nextInt(20, 100)), () -> {
             if (!member.hasEnded()) {
