@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.maps.replication;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -19,16 +20,24 @@ final class AntiEntropyScheduler {
 
     private static final long BACKGROUND_INTERVAL_MILLIS = 30_000;
 
-    private final RandomGenerator random;
-    private long nextBackgroundMillis;
+    /** An absent member may still write to any one peer, and peers do not forward. So every peer is then asked within this time. */
+    private static final long ABSENCE_CYCLE_MILLIS = 24_000;
 
-    AntiEntropyScheduler(RandomGenerator random, long nowMillis) {
+    private final RandomGenerator random;
+    private final BooleanSupplier isMemberAbsent;
+    private long backgroundMillis;
+    private int turn;
+
+    AntiEntropyScheduler(RandomGenerator random, BooleanSupplier isMemberAbsent) {
         this.random = random;
-        this.nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
+        this.isMemberAbsent = isMemberAbsent;
     }
 
-    boolean isBackgroundDue(long nowMillis) {
-        return nowMillis >= nextBackgroundMillis;
+    boolean isBackgroundDue(int peers, long nowMillis) {
+        long intervalMillis = isMemberAbsent.getAsBoolean()
+                ? Math.max(STALL_MILLIS, ABSENCE_CYCLE_MILLIS / Math.max(1, peers))
+                : BACKGROUND_INTERVAL_MILLIS;
+        return nowMillis - backgroundMillis >= intervalMillis;
     }
 
     void startDue(List<ReplicationProtocolHandler> links, long nowMillis) {
@@ -51,13 +60,13 @@ final class AntiEntropyScheduler {
         List<ReplicationProtocolHandler> settled = idle.stream()
                 .filter(link -> link.isPeerReady() || link.isPeerSynced())
                 .toList();
-        if (next == null && isBackgroundDue(nowMillis) && !settled.isEmpty()) {
-            nextBackgroundMillis = nowMillis + BACKGROUND_INTERVAL_MILLIS;
+        if (next == null && isBackgroundDue(settled.size(), nowMillis) && !settled.isEmpty()) {
+            backgroundMillis = nowMillis;
             List<ReplicationProtocolHandler> incomplete = settled.stream()
                     .filter(ReplicationProtocolHandler::isOverCapacity)
                     .toList();
             List<ReplicationProtocolHandler> candidates = incomplete.isEmpty() ? settled : incomplete;
-            next = candidates.get(random.nextInt(candidates.size()));
+            next = candidates.get(Math.floorMod(turn++, candidates.size()));
         }
         if (next != null) {
             next.startSync(random.nextInt(LocalMapEntryStore.BUCKETS), nowMillis);

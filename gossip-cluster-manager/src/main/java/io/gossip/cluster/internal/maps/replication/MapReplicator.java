@@ -109,7 +109,7 @@ public final class MapReplicator {
         this.self = self;
         this.store = store;
         this.environment = environment;
-        this.scheduler = new AntiEntropyScheduler(random, 0);
+        this.scheduler = new AntiEntropyScheduler(random, store::isMemberAbsent);
         this.writeOrigin = random.nextLong();
         this.importOrigin = random.nextLong();
         this.lastTickMillis = environment.nowMillis();
@@ -486,7 +486,7 @@ public final class MapReplicator {
         if (now >= nextHeartbeatMillis) {
             sendHeartbeats();
         }
-        if (!isIdle || scheduler.isBackgroundDue(now)) {
+        if (!isIdle || scheduler.isBackgroundDue(peers.size(), now)) {
             scheduler.startDue(status.links(), now);
         }
         flush();

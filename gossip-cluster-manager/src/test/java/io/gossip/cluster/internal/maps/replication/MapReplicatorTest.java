@@ -558,6 +558,23 @@ class MapReplicatorTest {
     }
 
     @Test
+    void theWritesOfAnAbsentMemberArriveWithinHalfAMinuteThroughItsOnlyPeer() {
+        List<Member> cutOff = List.of(cluster.join(), cluster.join(), cluster.join());
+        for (Member member : cutOff) {
+            cluster.partition(a, member);
+            member.store.setMemberAbsent(true, member.nowMillis());
+        }
+        cluster.run(20_000);
+
+        for (String value : List.of("first", "second", "third")) {
+            a.write("key", value);
+            cluster.run(29_000);
+
+            assertThat(cutOff).allMatch(member -> value.equals(member.get("key")));
+        }
+    }
+
+    @Test
     void backgroundAntiEntropyBridgesABrokenLink() {
         Member c = cluster.join();
         cluster.partition(a, c);
