@@ -109,6 +109,9 @@ final class HealthAdjustedSilenceClock implements Hearing {
         roundNanos = nowNanos;
         atNanos = nowNanos;
         comparing = livePeers >= PEERS_TO_COMPARE;
+        if (livePeers == 0) {
+            gaps = 0; // the initial interval protects the next peers, and a slowdown would multiply it
+        }
     }
 
     @Override

@@ -9,6 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.state.KeyChange;
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -351,5 +355,26 @@ class LostMachineTest {
             simulation.await(condition);
             return Duration.ofNanos(simulation.nowNanos() - startNanos);
         }
+    }
+
+    @Test
+    void withoutTheLifeLineAMemberThatWasAloneNoticesTheCrashOfAllItsNewPeers() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.NAME)
+                .withoutConsistentData()
+                .with(Trait.NO_LIFE_LINE)
+                .startAll()
+                .sleep(20_000)
+                .stop(1)
+                .stop(2)
+                .sleep(10_000)
+                .start(1)
+                .start(2)
+                .awaitReady(1)
+                .awaitReady(2)
+                .kill(1)
+                .kill(2)
+                .sleep(45_000);
+
+        Expect.passes(scenario, Checker.AVAILABILITY);
     }
 }
