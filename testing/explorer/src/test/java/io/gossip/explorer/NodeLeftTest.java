@@ -4,6 +4,10 @@ package io.gossip.explorer;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.ClusterTest;
 import io.gossip.junit.TestCluster;
 import io.gossip.junit.TestMember;
@@ -13,6 +17,7 @@ import io.vertx.core.spi.cluster.NodeListener;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 /** What {@code getNodes()} and a {@code NodeListener} say about a member that fails. */
 class NodeLeftTest {
@@ -164,5 +169,30 @@ class NodeLeftTest {
 
         assertThat(members)
                 .allSatisfy(member -> assertThat(member.manager().getNodes()).hasSize(3));
+    }
+
+    /** The cut keeps member 1 from confirming the end of the first process. */
+    @Test
+    void aPredecessorThatStillSeemsLiveDoesNotEndTheDelayOfItsSilentSuccessor() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
+                .withoutConsistentData()
+                .with(Trait.NEW_DEFAULTS)
+                .with(Trait.FULL_WORKLOAD)
+                .startAll()
+                .sleep(5_000)
+                .kill(1)
+                .start(1)
+                .awaitReady(1)
+                .cut(1, 3, 20_000)
+                .sleep(300)
+                .powerOff(3)
+                .start(3)
+                .sleep(2_500)
+                .suspend(3, 10_000);
+
+        // The seed decides which of the two processes is declared dead first.
+        for (int seed = 1; seed <= 3; seed++) {
+            Expect.passes(scenario.withRandomSeed(seed), Checker.NODE_LEFT);
+        }
     }
 }

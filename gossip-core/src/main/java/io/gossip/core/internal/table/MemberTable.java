@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * engine before it notifies anyone.
  *
  * <p>Conclusions are drawn from the state at the end of a step, so it does not matter whether a member, its successor or
- * the report of its crash became known first. A conclusion outlasts its evidence, because a process that has ended stays
+ * the report of its crash became known first. The order counts only if a live member has no later generation than a dead one.
+ * A conclusion outlasts its evidence, because a process that has ended stays
  * ended when its successor stops too. It is withdrawn only if the member becomes live.
  *
  * <p>The table has the members that the engine lists, and the {@value #MAX_REMOVED} that it removed last, because one of
@@ -63,6 +64,8 @@ public final class MemberTable {
 
     /** The listed members whose former values are dropped when their refill ends. */
     private final Set<Member> refilling = new LinkedHashSet<>();
+
+    private long arrivals;
 
     private int liveCount;
     private int liveLitePeers;
@@ -237,7 +240,7 @@ public final class MemberTable {
             remove(member);
             return new MemberEvent.Removed(member);
         }
-        MemberEvent changed = new MemberEvent.StateChanged(member, member.status, member.wasEverLive);
+        MemberEvent changed = new MemberEvent.StateChanged(member, member.status, member.wasEverLive());
         if (event instanceof ClusterEvent.MemberAlive || member.equals(self)) {
             setState(member, Status.of(member.pause()), nowNanos); // a snapshot repeats that a paused member is live
         } else {
@@ -315,7 +318,7 @@ public final class MemberTable {
             member.changedAtNanos = nowNanos;
         }
         if (isLive) {
-            member.wasEverLive = true;
+            member.arrival = member.wasEverLive() ? member.arrival : ++arrivals;
             member.wasReplaced = false;
             member.wasFoundGone = false;
             touchReported(member);
@@ -351,7 +354,7 @@ public final class MemberTable {
     }
 
     /**
-     * A successor whose clock was set back has the lower generation. So a live member displaces any other, but only
+     * A successor whose clock was set back has the lower generation. So a live member displaces those that it may follow, but only
      * while it is live, because it may also be a predecessor whose end is not detected yet. For the same reason, a later
      * generation that is not live says nothing about a member that this node has seen live.
      */
@@ -365,10 +368,15 @@ public final class MemberTable {
         }
         member.wasFoundGone |= reportersOf(member).anyMatch(Member::isLive)
                 || liveWithId.stream().anyMatch(other -> hasTakenNodeId(other.identity(), former));
-        member.seemsDisplaced = !liveWithId.isEmpty()
-                || !liveAtAddress.isEmpty()
+        member.seemsDisplaced = liveWithId.stream().anyMatch(other -> mayFollow(other, member))
+                || liveAtAddress.stream().anyMatch(other -> mayFollow(other, member))
                 || (member.isLiveOrJoining()
                         && at(former.gossipAddress()).anyMatch(other -> hasTakenAddress(other.identity(), former)));
+    }
+
+    /** Without a later generation, a member that was live here first is the predecessor. This node itself certainly runs. */
+    private boolean mayFollow(Member live, Member member) {
+        return live.arrival > member.arrival || live.equals(self);
     }
 
     private static List<Member> live(List<Member> members) {

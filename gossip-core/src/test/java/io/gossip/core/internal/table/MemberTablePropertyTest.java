@@ -50,7 +50,7 @@ class MemberTablePropertyTest {
             Set<NodeIdentity> reporters) {}
 
     /** The model's state of one member. */
-    private static final class Row {
+    private final class Row {
         final NodeIdentity identity;
         final Map<String, String> keys = new TreeMap<>();
         MemberState state = DEAD;
@@ -65,6 +65,9 @@ class MemberTablePropertyTest {
 
         void setState(MemberState to) {
             state = to;
+            if (to == LIVE && !wasLive) {
+                arrivals.add(this);
+            }
             wasLive |= to == LIVE;
             wasReplaced &= to != LIVE;
             wasGone &= to != LIVE;
@@ -72,6 +75,7 @@ class MemberTablePropertyTest {
     }
 
     private final Map<NodeIdentity, Row> model = new TreeMap<>();
+    private final List<Row> arrivals = new ArrayList<>();
     private final Set<String> seenVerdicts = new HashSet<>();
     private Random random = new Random(0);
     private long version;
@@ -175,7 +179,8 @@ class MemberTablePropertyTest {
                 if (row.state != LIVE && other.state == LIVE) {
                     row.wasReplaced |= isLater && sameAddress && (sameId || isGenerated(row.identity.nodeId()));
                     row.wasGone |= isLater && (sameAddress || sameId);
-                    isDisplaced |= sameAddress || sameId;
+                    isDisplaced |= (sameAddress || sameId)
+                            && (other.identity.equals(SELF) || arrivals.indexOf(other) > arrivals.indexOf(row));
                 }
                 isDisplaced |= !row.wasLive && other.isListed && isLater && sameAddress;
             }
