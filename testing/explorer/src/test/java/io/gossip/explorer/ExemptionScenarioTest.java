@@ -168,6 +168,26 @@ class ExemptionScenarioTest {
                 .isEqualTo(List.copyOf(outcome.history().groups.values()).get(0));
     }
 
+    /** A known limit of the event bus. No ping crosses an outage, and without acknowledgements, a repetition could deliver twice. */
+    @Test
+    void anOutageBeyondAFirewallsIdleTimeoutLosesTheMessagesInTheConnection() {
+        Scenario scenario = Scenario.of(1, 5, Seeds.ALL)
+                .withoutConsistentData()
+                .with(Trait.FULL_WORKLOAD)
+                .with(Trait.PATIENT_DEFAULTS)
+                .startAll()
+                .forgetIdle(3, 21_000)
+                .sleep(30_000)
+                .isolate(3, 22_000);
+
+        // It takes a publication in the first seconds, for a consumer that outlasts the outage.
+        assertThat(LongStream.rangeClosed(1, 20)
+                        .mapToObj(seed -> passes(scenario.withRandomSeed(seed), Checker.EVENT_BUS))
+                        .flatMap(outcome -> outcome.verdict(Checker.WAITING_MESSAGES).forgiven().keySet().stream())
+                        .anyMatch(pardon -> pardon.reason() == Reason.FORGOTTEN_CONNECTION))
+                .isTrue();
+    }
+
     /** A known limit of direct probes. */
     @Test
     void theLastHeartbeatsOfAMemberThatEndedYoungAttractRequestsAfterAPartition() {

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The machines of a simulation, and the faults of the links between them. */
@@ -16,7 +17,7 @@ public final class Fabric {
     /** The machines share 192.0.2.0/24, which is reserved for documentation (RFC 5737) and so is nobody's real address. */
     private static final int MAX_MACHINES = 254;
 
-    private record IdleTimeout(Machine machine, long nanos, long sinceNanos) {}
+    private record IdleTimeout(Machine machine, long nanos, long sinceNanos, Consumer<Flow> listener) {}
 
     private final Scheduler scheduler;
     private final Trace trace;
@@ -58,8 +59,8 @@ public final class Fabric {
     }
 
     /** Drops each connection between a machine and another once it has been idle for that long. Returns the action that ends this. */
-    public Runnable limitIdleTime(Machine machine, long nanos) {
-        IdleTimeout timeout = new IdleTimeout(machine, nanos, scheduler.nowNanos());
+    public Runnable limitIdleTime(Machine machine, long nanos, Consumer<Flow> listener) {
+        IdleTimeout timeout = new IdleTimeout(machine, nanos, scheduler.nowNanos(), listener);
         idleTimeouts.add(timeout);
         return () -> {
             flows.forEach(this::forgetIfIdle);
@@ -72,8 +73,9 @@ public final class Fabric {
             boolean crosses =
                     flow.client().equals(timeout.machine()) != flow.server().equals(timeout.machine());
             long idleNanos = scheduler.nowNanos() - Math.max(timeout.sinceNanos(), flow.lastPacketNanos());
-            if (crosses && idleNanos >= timeout.nanos()) {
+            if (crosses && idleNanos >= timeout.nanos() && !flow.isDropped()) {
                 flow.drop(true, true);
+                timeout.listener().accept(flow);
             }
         }
     }

@@ -55,6 +55,10 @@ public final class Flow {
         opener.resetBothEnds();
     }
 
+    boolean isDropped() {
+        return dropsToServer && dropsToClient;
+    }
+
     long lastPacketNanos() {
         return lastPacketNanos;
     }

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -113,10 +114,20 @@ public final class Network {
      * @throws IllegalArgumentException if the timeout is not positive
      */
     public Fault forgetIdleConnections(Host host, Duration timeout) {
+        return forgetIdleConnections(host, timeout, connection -> {});
+    }
+
+    /** Does the same, and notifies a listener when a forgotten connection loses its first packet. */
+    public Fault forgetIdleConnections(Host host, Duration timeout, Consumer<Connection> listener) {
         require(timeout.toNanos() > 0, "The idle timeout must be positive, but is " + timeout);
         return simulation.begin(
                 "forget the connections of " + host + " that are idle for " + timeout.toMillis() + " ms",
-                simulation.fabric().limitIdleTime(host.machine(), timeout.toNanos()));
+                simulation
+                        .fabric()
+                        .limitIdleTime(
+                                host.machine(),
+                                timeout.toNanos(),
+                                flow -> listener.accept(new Connection(simulation.timeline(), flow))));
     }
 
     /** {@return the size of all UDP and TCP packets so far, with their headers} */

@@ -46,6 +46,8 @@ public final class Exemptions {
         LATE_HEARTBEATS,
         /** The earlier group of two voters had lost one of them before it ever had a leader, so it had no data. */
         NEVER_LED,
+        /** A hiccup left a connection of the bus idle for so long that a firewall forgot it, with the messages in it. */
+        FORGOTTEN_CONNECTION,
         /** An operation needs the event loop of its node. This never excuses two holders. */
         NODE_STALLED,
         /** A member could not catch up after a pause, or after a step of its wall clock, which looks like a suspend. */

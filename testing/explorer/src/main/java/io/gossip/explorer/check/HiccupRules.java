@@ -8,6 +8,7 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Subscription;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,13 +91,22 @@ record HiccupRules(History history, Exemptions exemptions) {
             if (hiccup != null) {
                 history.subscriptions.stream()
                         .filter(consumer -> isOwed(message, consumer, hiccup))
-                        .forEach(consumer -> verdict.check(
+                        .forEach(consumer -> verdict.judge(
                                 message.receivers.contains(consumer),
+                                Harm.FAILURE,
+                                forLoss(message.life, consumer.life, hiccup),
                                 () -> message + ", but not " + consumer + ", although the only fault was a hiccup from "
                                         + History.format(hiccup.from())));
             }
         }
         return verdict;
+    }
+
+    private @Nullable Reason forLoss(Life sender, Life receiver, Hiccup hiccup) {
+        return Reason.FORGOTTEN_CONNECTION.when(history.forgotten.stream()
+                .anyMatch(connection -> connection.addresses().equals(List.of(sender.address, receiver.address))
+                        && connection.time() >= hiccup.from()
+                        && connection.time() <= hiccup.repaired()));
     }
 
     /** The sender knew the consumer before the hiccup, both stayed until the link worked again, and no other fault hit it. */

@@ -69,8 +69,12 @@ public final class History {
      */
     public record Bug(@Nullable Life life, String text) {}
 
+    /** An event bus connection that a firewall has forgotten, with the addresses of its client and server, and the time of its first lost packet. */
+    public record Forgotten(List<String> addresses, double time) {}
+
     public final List<Life> lives = new ArrayList<>();
     public final List<Disturbance> disturbances = new ArrayList<>();
+    public final List<Forgotten> forgotten = new ArrayList<>();
     public final List<Operation> operations = new ArrayList<>();
     public final List<Hold> holds = new ArrayList<>();
     public final List<Join> joins = new ArrayList<>();

@@ -153,7 +153,7 @@ final class Injector {
             case DROP_CONNECTION -> drop(step, network.connections(host.get()));
             case RESET_CONNECTION -> reset(step, network.connections(host.get()));
             case FORGET_IDLE -> {
-                network.forgetIdleConnections(host.get(), ofMillis(step.amount()));
+                network.forgetIdleConnections(host.get(), ofMillis(step.amount()), this::forgotten);
                 yield true;
             }
             case LOSE -> last(step, network.lose(host.get(), (int) step.amount()));
@@ -242,6 +242,12 @@ final class Injector {
         Disturbance fault = new Disturbance(timed, Set.copyOf(lost.addresses()), cluster.now());
         fault.isBusConnection = lost.leadsTo(Port.BUS);
         history.disturbances.add(fault);
+    }
+
+    private void forgotten(Connection connection) {
+        if (connection.leadsTo(Port.BUS)) {
+            history.forgotten.add(new History.Forgotten(connection.addresses(), cluster.now()));
+        }
     }
 
     private void await(Future<?> future) {

@@ -5,14 +5,17 @@ import static io.gossip.explorer.history.Operation.Kind.MAP_PUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.BusMessage;
 import io.gossip.explorer.history.CacheCall;
 import io.gossip.explorer.history.CacheCall.Method;
 import io.gossip.explorer.history.Group;
+import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Hold;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Probe;
+import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.invariant.LifeCycleInvariants;
 import io.gossip.explorer.scenario.Action;
 import java.util.List;
@@ -123,6 +126,22 @@ class KnownLimitsTest extends ForgedHistory {
         assertExcused(Checker.EXPIRY, Reason.STRANGERS);
         one.met.put(two, 45_000.0);
         assertFails(Checker.EXPIRY);
+    }
+
+    @Test
+    void aHiccupLosesPublicationsOnlyIfAFirewallForgetsTheirConnectionMeanwhile() {
+        two.options.setDefaults("0.7");
+        disturb(Action.ISOLATE, 1, 0, 100, 20);
+        Subscription consumer = new Subscription(one, "news");
+        consumer.registered = 0;
+        history.subscriptions.add(consumer);
+        history.messages.add(new BusMessage(BusMessage.Mode.PUBLISH, two, "news", 101_000));
+        history.forgotten.add(new History.Forgotten(List.of(one.address, two.address), 125_000));
+        history.forgotten.add(new History.Forgotten(List.of(two.address, one.address), 99_999));
+        history.forgotten.add(new History.Forgotten(List.of(two.address, one.address), 142_001));
+        assertFails(Checker.WAITING_MESSAGES);
+        history.forgotten.add(new History.Forgotten(List.of(two.address, one.address), 125_000));
+        assertExcused(Checker.WAITING_MESSAGES, Reason.FORGOTTEN_CONNECTION);
     }
 
     @Test
