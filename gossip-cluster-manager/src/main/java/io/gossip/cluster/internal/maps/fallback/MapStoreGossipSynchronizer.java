@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The keys of a dead member stay in the gossip state for hours, long after the store has dropped the tombstones that
  * supersede them. So they are imported only from members that were seen live, and a stale value is hidden behind a
- * published removal, because release 0.2 would bring it back.
+ * published removal, because release 0.2 would bring it back. That a value which was never imported is stale is only a guess:
+ * a peer may have imported it, and the removal would destroy that copy. So only a reader of release 0.2 justifies the guess.
  *
  * <p>Release 0.2 takes the expiry for a part of the version. It ignores a copy that expires earlier than one that it has
  * seen, and drops the key when only such copies are left. So the published expiry of a write never decreases.
@@ -65,6 +66,7 @@ final class MapStoreGossipSynchronizer {
     private boolean hasRejectedImport;
     private boolean publishesRemovals;
     private boolean keepsCopies;
+    private boolean hasOldReader;
 
     MapStoreGossipSynchronizer(
             GossipedReplicationPeerInfo self,
@@ -120,6 +122,11 @@ final class MapStoreGossipSynchronizer {
     /** Sets whether this member keeps publishing the keys that others have taken over, as {@link SyncRequests} require. */
     void setKeepsCopies(boolean value) {
         keepsCopies = value;
+    }
+
+    /** Sets whether a member of release 0.2 is present, which shows the values of members that it never saw live. */
+    void setHasOldReader(boolean value) {
+        hasOldReader = value;
     }
 
     void importAll(GossipedReplicationPeerInfo publisher) {
@@ -407,7 +414,7 @@ final class MapStoreGossipSynchronizer {
             GossipEncodedMapEntry value = copy.entry();
             boolean isStale = tombstone != null
                     ? value.timestamp() <= tombstone.removedUpTo()
-                    : isComplete && (publisher.wasLive() || sinceChange(publisher) > settledMillis);
+                    : isComplete && (publisher.wasLive() || (hasOldReader && sinceChange(publisher) > settledMillis));
             if (isStale
                     && !publisher.equals(self)
                     && value.isVisible(clock.wallMillis())

@@ -163,6 +163,7 @@ public final class MapToGossipFallbackCoordinator {
                     others.stream().map(GossipedReplicationPeerInfo::identity).collect(Collectors.toSet()));
         }
         entries.setPublishesRemovals(isLeaving || nowReaders.stream().anyMatch(formerReaders::contains));
+        entries.setHasOldReader(others.stream().anyMatch(member -> member.isPresent() && !member.replicates()));
         readers = nowReaders;
         present = nowPresent;
         if (entries.retryRejectedImports()) {

@@ -577,6 +577,27 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
+    void removesAValueThatItNeverImportedOnlyForAnOldReader() {
+        GossipedReplicationPeerInfo reader = old("c");
+        announce(reader, ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(7_280, null));
+        announce(
+                reader,
+                ReplicationGossipKeys.UNREACHABLE_KEY,
+                ReplicationGossipKeys.unreachableValue(List.of(SELF), Long.MAX_VALUE));
+        replica.setLivePeers(Set.of(reader.identity()));
+        fallback.keyChanged(listed(identity("a", 1, 1)), GOSSIP_KEY, "1  =sa peer may have it");
+
+        run(90_000);
+        assertThat(fallback.isActive()).isTrue();
+        assertThat(published).isEmpty();
+        assertThat(store.get(KEY)).isNull();
+
+        old("d");
+        run(100);
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, "1  -"));
+    }
+
+    @Test
     void distinguishesMapNamesThatContainTheSeparator() {
         for (QualifiedMapKey key : List.of(
                 new QualifiedMapKey("a/b", "c"), new QualifiedMapKey("a", "b/c"), new QualifiedMapKey("", ""))) {
