@@ -187,10 +187,10 @@ class LeaderChangeTest {
         world.run(1_000);
 
         CompletableFuture<?> put = leader.member.call(new Put(Condition.ALWAYS, "map", "key", null, "value", 5_000));
-        world.run(100);
+        world.run(300); // an entry that is appended while a read is confirmed can wait for the next heartbeat
         assertThat(put).isCompleted();
         world.kill(world.leader());
-        world.run(4_860);
+        world.run(4_660);
 
         assertThat(get(leader.member.call(new Get("map", "key"))).value()).isEqualTo("value");
         world.run(300);
