@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowerLinks {
     private record Link(
-            FollowerState follower, BatchPacer batches, SlowSnapshotTransferWorkaround chunks, CommitPacer commits) {}
+            FollowerState follower,
+            BatchPacer batches,
+            SlowSnapshotTransferWorkaround chunks,
+            CommitPacer commits,
+            WriteAfterRead writes) {}
 
     private final RaftState state;
     private final Supplier<BatchPacer> pacers;
@@ -43,7 +47,11 @@ final class FollowerLinks {
         if (link != null && message instanceof InstallSnapshotRequest request) {
             link.chunks.sent(request);
         }
-        return link != null && message instanceof AppendEntriesRequest request ? link.batches.paced(request) : message;
+        if (link != null && message instanceof AppendEntriesRequest request) {
+            link.writes.sent(request);
+            return link.batches.paced(request);
+        }
+        return message;
     }
 
     /** Sends the result of {@link #outgoing}. */
@@ -92,6 +100,13 @@ final class FollowerLinks {
         return message;
     }
 
+    /** {@return whether entries have waited for a response, and the Raft node has handled it without sending them} */
+    boolean areEntriesDue(AppendEntriesSuccessResponse response) {
+        Link link = response.getTerm() == state.term() ? linkTo(response.getSender()) : null;
+        return link != null
+                && link.writes.isDue(response, link.follower, state.log().lastLogOrSnapshotIndex());
+    }
+
     /** {@return whether the committed entries that a follower lacks have at most the size of some batches} */
     boolean lagsByAtMost(int batches, RaftEndpoint member) {
         Link link = linkTo(member);
@@ -110,7 +125,12 @@ final class FollowerLinks {
         Link link = links.get(member);
         if (link == null || link.follower != follower) {
             links.keySet().retainAll(state.members());
-            link = new Link(follower, pacers.get(), new SlowSnapshotTransferWorkaround(), newCommitPacer(member));
+            link = new Link(
+                    follower,
+                    pacers.get(),
+                    new SlowSnapshotTransferWorkaround(),
+                    newCommitPacer(member),
+                    new WriteAfterRead());
             links.put(member, link);
         }
         return link;

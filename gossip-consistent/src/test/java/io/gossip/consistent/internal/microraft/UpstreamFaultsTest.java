@@ -224,6 +224,20 @@ class UpstreamFaultsTest {
         assertThat(count(group, AppendEntriesFailureResponse.class)).isGreaterThanOrEqualTo(1_000);
     }
 
+    @Test
+    void aWriteDuringAReadWaitsForTheNextHeartbeat() {
+        PlainRaftGroup group = PlainRaftGroup.led(DEFAULT_RAFT_CONFIG, "abc");
+
+        CompletableFuture<?> read =
+                group.node('a').query("read", QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty());
+        CompletableFuture<?> write = group.write('a', "x");
+
+        assertThat(read).isCompleted();
+        assertThat(write).isNotDone();
+        group.run(DEFAULT_RAFT_CONFIG.getLeaderHeartbeatPeriodSecs());
+        assertThat(write).isCompleted();
+    }
+
     /** The loop leaves no trace but its duration, so this ring has no slots, and fails at the first that is cleared. */
     @Test
     void anEmptyLogClearsSlotsToInstallASnapshot() throws ReflectiveOperationException {

@@ -177,6 +177,23 @@ class LeaderChangeTest {
                 .hasSize(1);
     }
 
+    @Test
+    void aWriteDuringAReadWaitsForNoHeartbeat() {
+        start();
+        followers.forEach(follower -> world.delayMessagesTo(follower, 10));
+        for (int round = 0; round < 20; round++) {
+            CompletableFuture<?> read = leader.member.call(new Get("map", "key"));
+            world.run(5);
+            assertThat(read).isNotDone();
+
+            CompletableFuture<?> put =
+                    leader.member.call(new Put(Condition.ALWAYS, "map", "key", null, "value", 5_000));
+            world.run(70);
+
+            assertThat(put).as("round %d", round).isCompleted();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void expiresNothingEarlyAfterALeaderWhoseClockWasLate(long randomSeed) {
@@ -187,10 +204,10 @@ class LeaderChangeTest {
         world.run(1_000);
 
         CompletableFuture<?> put = leader.member.call(new Put(Condition.ALWAYS, "map", "key", null, "value", 5_000));
-        world.run(300); // an entry that is appended while a read is confirmed can wait for the next heartbeat
+        world.run(100);
         assertThat(put).isCompleted();
         world.kill(world.leader());
-        world.run(4_660);
+        world.run(4_860);
 
         assertThat(get(leader.member.call(new Get("map", "key"))).value()).isEqualTo("value");
         world.run(300);
