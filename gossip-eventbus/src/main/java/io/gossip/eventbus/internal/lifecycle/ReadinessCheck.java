@@ -81,7 +81,7 @@ public final class ReadinessCheck {
         }
         return notReady(
                 "no peer has answered yet, seed nodes: " + String.join(", ", otherSeedNodes)
-                        + "; check that one of them is running and reachable over UDP, or set ready-timeout to become ready alone");
+                        + "; check that one of them is running and reachable over UDP, or set ready-timeout to become ready alone (in Java, GossipOptions.setReadyTimeoutMillis)");
     }
 
     private static Readiness ready(String reason) {
