@@ -59,10 +59,11 @@ class ReadinessTest {
     void waitsForTheFirstPeerAndStaysReadyWithoutIt() {
         cluster.deploy(options("a", 7_001, "127.0.0.1:7001", "127.0.0.1:7002"));
         assertThat(readiness("a"))
-                .isEqualTo(new Readiness(
-                        false,
-                        "no peer has answered yet, seed nodes: 127.0.0.1:7002; check that one of them is running"
-                                + " and reachable over UDP, or set ready-timeout to become ready alone (in Java, GossipOptions.setReadyTimeoutMillis)"));
+                .isEqualTo(
+                        new Readiness(
+                                false,
+                                "no peer has answered yet, seed nodes: 127.0.0.1:7002; check that one of them is running"
+                                        + " and reachable over UDP, or set ready-timeout to become ready alone (in Java, GossipOptions.setReadyTimeoutMillis)"));
 
         String peer = cluster.deploy(options("b", 7_002, "127.0.0.1:7001"));
         assertThat(until("a", Readiness::ready).reason()).isEqualTo("a peer has answered");

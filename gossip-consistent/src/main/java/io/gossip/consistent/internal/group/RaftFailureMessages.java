@@ -156,12 +156,14 @@ public final class RaftFailureMessages {
                     + " If this lasts, check that such a member is running and reachable";
         }
         int required = expected / 2 + 1;
+        if (live >= required) {
+            return NOT_BOOTSTRAPPED + "enough members are live (" + live + " of " + expected
+                    + "), but they have not formed it."
+                    + " If this lasts, check that the members can reach each other's peer port";
+        }
         return NOT_BOOTSTRAPPED + live + " of " + expected + " expected members are live, and " + required
-                + " are required. "
-                + (live < required
-                        ? "Start more members, or check expected-members (expectedMembers) and the seed nodes."
-                                + " Lite members do not count"
-                        : "If this lasts, check that the members can reach each other's peer port");
+                + " are required. Start more members, or check expected-members (expectedMembers) and the seed nodes."
+                + " Lite members do not count";
     }
 
     public static String bootstrapDelayed(String obstacle) {
