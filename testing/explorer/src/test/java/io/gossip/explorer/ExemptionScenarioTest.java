@@ -292,13 +292,23 @@ class ExemptionScenarioTest {
         return !voters.committed().equals(voters.latest());
     }
 
-    @Test
-    void onlySparesThatStartBeforeTheFirstBootstrapCanFormASecondGroupAtOnce() {
-        Scenario scenario = Scenario.of(1, 2, Seeds.PLAIN_NODE)
+    private static Scenario sparesBehindPartition(long millis) {
+        return Scenario.of(1, 2, Seeds.PLAIN_NODE)
                 .startAll()
-                .split(2, 10_000)
+                .split(2, millis)
                 .start(3)
                 .start(4);
+    }
+
+    @Test
+    void sparesWaitForAMajorityThatTheSeedNodeLostJustBeforeItsBootstrap() {
+        assertThat(passes(sparesBehindPartition(10_000), Checker.SUCCESSION).history().groups)
+                .hasSize(1);
+    }
+
+    @Test
+    void sparesThatStartBeforeTheFirstBootstrapFormASecondGroupAfterTheirTimeout() {
+        Scenario scenario = sparesBehindPartition(70_000);
 
         assertThat(Runner.run(scenario).history().groups.size()).isGreaterThan(1);
         assertThat(passes(scenario.with(Trait.LATE_SPARES), Checker.SUCCESSION).history().groups)

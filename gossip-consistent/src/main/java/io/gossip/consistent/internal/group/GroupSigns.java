@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isDeclared whether {@code existing-group} says that there is one
  * @param isAnnounced whether a member that may still be running has announced a group
+ * @param outOfReach the number of members that can vote and may be running, but are not live
  * @param hasFixedPort whether others can know this member's address before they hear from it
  * @param lowerPorts the number of live members on lower ports of local discovery
  * @param pending the addresses of the members whose keys, which may name a group, have not arrived
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record GroupSigns(
         boolean isDeclared,
         boolean isAnnounced,
+        int outOfReach,
         boolean hasFixedPort,
         int lowerPorts,
         List<String> pending,

@@ -111,7 +111,7 @@ final class BootstrapGate {
             return new Answer.Fail(refusal("voters with keep-vote have stored the group " + Explanation.name(kept)));
         }
         boolean isPatient = nowMillis < settings.bootstrapTimeoutMillis() || facts.isStartHeld;
-        String doubt = isPatient ? doubt(facts.signs, nowMillis) : null;
+        String doubt = isPatient ? doubt(facts, nowMillis) : null;
         return doubt == null ? Answer.PROCEED : new Answer.Wait(RaftFailureMessages.bootstrapDelayed(doubt));
     }
 
@@ -126,17 +126,22 @@ final class BootstrapGate {
 
     /** {@return a clause that says why an unreachable group may exist, or null if nothing suggests one} It ignores the timeout. */
     @Nullable
-    String doubt(GroupSigns signs, long nowMillis) {
-        String doubt = isSolo() ? null : unreachable(signs, nowMillis);
+    String doubt(Facts facts, long nowMillis) {
+        GroupSigns signs = facts.signs;
+        String doubt = isSolo() ? null : unreachable(signs, facts.members, nowMillis);
         return doubt != null || signs.pending().isEmpty()
                 ? doubt
                 : "the keys of the members at " + signs.pending() + " have not arrived";
     }
 
-    private @Nullable String unreachable(GroupSigns signs, long nowMillis) {
+    private @Nullable String unreachable(GroupSigns signs, int live, long nowMillis) {
         GroupSigns.Seeds seeds = signs.seeds();
         if (signs.isAnnounced()) {
             return "gossip reports an existing group whose members are unreachable";
+        }
+        // There are two majorities, and the other may have bootstrapped since its last keys arrived.
+        if (Math.min(live, signs.outOfReach()) > settings.expectedMembers() / 2) {
+            return "gossip reports " + signs.outOfReach() + " unreachable members, which are enough for a group";
         }
         if (seeds == null) {
             return "the seed nodes have not been checked yet";

@@ -93,7 +93,7 @@ final class InitialVotersPaxosDriver {
         if (!(gate.answer(facts, now) instanceof Answer.Proceed)) {
             return null;
         }
-        String ignored = gate.doubt(facts.signs(), now);
+        String ignored = gate.doubt(facts, now);
         if (ignored != null && !hasWarned) {
             hasWarned = true;
             warnOfTimeout(ignored);

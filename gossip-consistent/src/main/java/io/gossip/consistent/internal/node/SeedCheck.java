@@ -66,10 +66,11 @@ final class SeedCheck {
         node.termination().onComplete(ended -> probe.finishPortTests()); // the timer may end with the event loop
     }
 
-    GroupSigns signs(boolean isAnnounced) {
+    GroupSigns signs(boolean isAnnounced, int outOfReach) {
         return new GroupSigns(
                 isDeclared,
                 isAnnounced,
+                outOfReach,
                 hasFixedPort,
                 liveLowerPorts(),
                 PendingKeys.at(node, environment.nanoTime()).stream()

@@ -43,6 +43,7 @@ class BootstrapGateTest {
         GroupSigns signs = new GroupSigns(
                 words.contains("existing"),
                 words.contains("announced"),
+                (int) words.stream().filter(word -> word.startsWith("away")).count(),
                 !words.contains("ephemeral"),
                 (int) words.stream().filter(word -> word.startsWith("lower")).count(),
                 words.contains("pending") ? List.of("address") : List.of(),
@@ -89,6 +90,10 @@ class BootstrapGateTest {
             3, live neighbor silent,    60000, 60000
             3, live neighbor announced, 60000, 60000
             3, live neighbor pending,   60000, 60000
+            3, live away1,               1200,  1200
+            3, live away1 away2,        60000, 60000
+            4, live away1 away2,         1200,  2000
+            4, two away1 away2 away3,    1200,  2000
             3, live pending held,          -1,    -1
             3, unchecked,               60000, 60000
             3, unresolved,              60000, 60000
