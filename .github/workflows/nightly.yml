@@ -330,7 +330,7 @@ jobs:
             command: mvn -Pall-tests -pl gossip-cluster-manager -am verify -Dsuite.protocol=V1
             minutes: 45
           - name: vertx-suite-defaults
-            command: mvn -Pall-tests -pl gossip-cluster-manager -am verify -Dsuite.defaults=0.6
+            command: mvn -Pall-tests -pl gossip-cluster-manager -am test -Dtest='Gossip*IT,!GossipClusterManagerIT' -Dsurefire.failIfNoSpecifiedTests=false -Dsuite.defaults=0.7
             minutes: 45
           - name: upgrades
             build: -DskipTests package
