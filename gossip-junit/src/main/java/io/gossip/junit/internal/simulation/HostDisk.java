@@ -7,7 +7,9 @@ import io.gossip.junit.internal.disk.FlushedFile;
 import io.gossip.junit.internal.disk.Volume;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The disk of a {@link Host}: its faults, and its files as an operator sees them. */
@@ -73,7 +75,14 @@ public final class HostDisk implements TestDisk {
     public void copyTo(Host target) {
         simulation.timeline().note("copy " + this + " to " + target);
         target.disk().volume.wipe();
-        volume.files(Long.MAX_VALUE).forEach(file -> target.disk().write(file, read(file)));
+        snapshot().forEach(target.disk()::write);
+    }
+
+    /** {@return the contents of all files by their paths, after all operations that have been issued} */
+    public Map<String, byte[]> snapshot() {
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        volume.files(Long.MAX_VALUE).forEach(file -> files.put(file, read(file)));
+        return files;
     }
 
     /** {@return the absolute paths of all files} */

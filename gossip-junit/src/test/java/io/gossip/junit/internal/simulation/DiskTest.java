@@ -122,6 +122,22 @@ class DiskTest {
     }
 
     @Test
+    void aSnapshotIncludesARenameThatIsUnderWay() {
+        outcomes(1, (simulation, host) -> {
+            Member member = start(simulation, host);
+            host.disk().slow(SECOND);
+            run(member, disk -> {
+                disk.open(DIRECTORY.resolve("next"), Disk.Mode.CREATE).force();
+                disk.rename(DIRECTORY.resolve("next"), Path.of(LOG));
+            });
+            simulation.sleep(Duration.ofMillis(500));
+
+            assertThat(host.disk().files()).contains("/var/data/next");
+            assertThat(host.disk().snapshot()).containsOnlyKeys(LOG);
+        });
+    }
+
+    @Test
     void aLockEndsWithItsProcess() {
         outcomes(1, (simulation, host) -> {
             Path lock = DIRECTORY.resolve("lock");

@@ -233,8 +233,7 @@ final class Cluster {
     /** Remembers the files of a member, and returns false if it has none. */
     boolean copyDisk(int member) {
         HostDisk disk = host(member).disk();
-        Map<String, byte[]> files = new TreeMap<>();
-        disk.files().forEach(file -> files.put(file, disk.read(file)));
+        Map<String, byte[]> files = new TreeMap<>(disk.snapshot());
         simulation.timeline().note("copy " + disk);
         copies.put(member, files);
         return !files.isEmpty();
