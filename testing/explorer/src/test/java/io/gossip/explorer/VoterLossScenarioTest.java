@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The loss of several members at once, and the settings that are meant for it. The checkers excuse much here, so the tests ask for more. */
@@ -183,5 +184,18 @@ class VoterLossScenarioTest {
                 .isLessThan(3_000);
 
         assertThat(groups(outcome)).hasSize(1);
+    }
+
+    /** With these seeds, the voter that returns wins the election. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void aVoterThatMissedTheBeginningOfAStopTakesTheVoteInTime(long randomSeed, boolean isPaused) {
+        Scenario crashed =
+                Scenario.of(randomSeed, 3, Seeds.ALL).startAll().sleep(5_000).powerOff(2);
+        Scenario absent = isPaused ? crashed.pause(3, 20_000) : crashed.isolate(3, 20_000);
+
+        Outcome outcome = passes(absent.sleep(500).stop(1).awaitEnd(1).sleep(5_000), Checker.QUORUM);
+
+        assertThat(outcome.history().groups).hasSize(1);
     }
 }
