@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.web.GossipWebOptions;
@@ -289,12 +290,16 @@ final class RaftGroupCommandIT {
         assertThat(group("maps --json").out() + group("counters --json").out())
                 .contains("orders", "c&0000")
                 .doesNotContain("secret", "987654321");
-        assertThat(group("summary").out())
-                .contains("locks:    1\n", "counters: 1200\n")
-                .containsPattern("bytes: +\\d+ of \\d+\n")
-                .containsPattern("leader +0 +0 ms\n")
-                .containsPattern("voter +\\d+ +\\d+ ms\n")
-                .doesNotContain("four");
+        // Only the leader knows the lag, and a stall can cause an election.
+        Waiting.untilAsserted(
+                Duration.ofSeconds(Waiting.TIMEOUT_SECONDS),
+                Duration.ofMillis(100),
+                () -> assertThat(group("summary").out())
+                        .contains("locks:    1\n", "counters: 1200\n")
+                        .containsPattern("bytes: +\\d+ of \\d+\n")
+                        .containsPattern("leader +0 +0 ms\n")
+                        .containsPattern("voter +\\d+ +\\d+ ms\n")
+                        .doesNotContain("four"));
         assertThat(group("locks --limit 0").status()).isEqualTo(2);
         assertThat(group("locks --prefix " + "x".repeat(201)).err()).contains("'prefix' may have at most 200");
         assertThat(send("GET", "/api/v1/consistent/locks?limit=1001", url).statusCode())

@@ -66,18 +66,31 @@ class ApplicationsIT {
                 .isEqualTo(true);
     }
 
+    /** Its lease outlasts a stall and an election, so that the locks that a test expects on the page stay held. */
     private Member startConsistent(Member... seeds) {
-        return applications.start(options -> options.setExpectedMembers(1), seeds);
+        return applications.start(options -> options.setExpectedMembers(1).setLockLease(TIMEOUT), seeds);
     }
 
     private List<Member> startThreeVoters() {
-        Member first = startConsistent();
+        // With the default lease, its singleton stops soon after the quorum is lost.
+        Member first = applications.start(options -> options.setExpectedMembers(1));
         List<Member> members = List.of(first, startConsistent(first), startConsistent(first));
         for (int i = 0; i < members.size(); i++) {
             members.get(i).announceHost(browser, "shop-" + i);
         }
         browser.await("three vote", () -> await(first.data().status()).voters().size() == 3);
         return members;
+    }
+
+    /** Any of the voters may lead, because a stall of a second can cause an election. */
+    private void awaitRoles(List<Member> voters) {
+        browser.await("the leader, and the lag of the others", "#group-replicas", () -> {
+            String leader = await(voters.get(0).data().status()).leader();
+            String shown = browser.text("#group-replicas");
+            return voters.stream()
+                    .allMatch(voter -> shown.contains(voter.announced("gossip:host")
+                            + (voter.node().self().nodeId().equals(leader) ? " leader" : " voter, lag")));
+        });
     }
 
     @Test
@@ -102,7 +115,7 @@ class ApplicationsIT {
         browser.awaitText("#verdict", "no problems");
         browser.awaitText("#member-view tbody", "shop-2");
         browser.awaitText("#consistent-rows", "invoices/2026-12shop-1");
-        browser.awaitText("#group-replicas", "shop-2 voter, lag");
+        awaitRoles(members);
         browser.awaitText("#singletons-view", "shop-");
         browser.awaitText("#bus-view", "shop-2");
         assertThat(browser.text("#self-id")).isEqualTo("shop-0");

@@ -141,19 +141,28 @@ final class Browser implements AutoCloseable {
     }
 
     void awaitText(String selector, String expected) {
-        await(selector + " shows '" + expected + "'", () -> text(selector).contains(expected));
+        await(
+                selector + " shows '" + expected + "'",
+                selector,
+                () -> text(selector).contains(expected));
     }
 
     void awaitNoText(String selector, String unexpected) {
         await(
                 selector + " no longer shows '" + unexpected + "'",
+                selector,
                 () -> !text(selector).contains(unexpected));
     }
 
     void await(String what, Supplier<Boolean> condition) {
+        await(what, "body", condition);
+    }
+
+    /** A failure quotes the element in one line, because the summary of a CI run has only the first lines of a message. */
+    void await(String what, String selector, Supplier<Boolean> condition) {
         Waiting.until(condition::get, () -> {
             screenshot("failure");
-            return what + "; the page shows: " + text("body");
+            return what + "; found: " + text(selector).replaceAll("\\s+", " ");
         });
     }
 
