@@ -198,4 +198,16 @@ class VoterLossScenarioTest {
 
         assertThat(outcome.history().groups).hasSize(1);
     }
+
+    /** With this seed, the voter that was cut off wins the last election. The kill applies only if the stop takes 30 s. */
+    @Test
+    void aVoterRemembersAStopWhileItIsCutOff() {
+        Scenario stopping =
+                Scenario.of(4, 3, Seeds.ALL).startAll().sleep(5_000).powerOff(2).stop(1);
+        Scenario elected = stopping.sleep(10_000).isolate(3, 5_000).sleep(7_000).pause(1, 1_500);
+
+        Outcome outcome = passes(Runner.run(elected.sleep(13_000).kill(1).sleep(5_000)), Checker.QUORUM);
+
+        assertThat(outcome.history().groups).hasSize(1);
+    }
 }
