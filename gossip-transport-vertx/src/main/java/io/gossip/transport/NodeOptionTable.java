@@ -607,7 +607,8 @@ public final class NodeOptionTable {
             .guidance(
                     "After the timeout, a majority of `expected-members` bootstraps a group without them, so a longer "
                             + "network partition can produce a second group. `never` (`GossipNodeOptions.NEVER`) rules that out, "
-                            + "but then a seed address that stays silent blocks the bootstrap.")
+                            + "but then a seed address that stays silent blocks the bootstrap. "
+                            + "The timeout also applies to unreachable members that may have a group.")
             .fixed();
 
     static final Option<Long> OPERATION_TIMEOUT = OPTIONS.define(
