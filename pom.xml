@@ -867,6 +867,7 @@
     <profile>
       <id>lint</id>
       <properties>
+        <gossip.lint.files>.*</gossip.lint.files> <!-- The paths that Error Prone checks. -->
         <enforcer.skip>false</enforcer.skip>
         <forbiddenapis.skip>false</forbiddenapis.skip>
       </properties>
@@ -894,7 +895,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDprocloader=SharedProcessorLoader</arg> <!-- Optional: see .ci/SharedProcessorLoader.java. -->
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-.*|(?!${gossip.lint.files}$).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

@@ -104,9 +104,13 @@ run_steps() {
 
 cpu_seconds() { awk -F '[ms ]+' '{ sum += 60 * ($1 + $3) + $2 + $4 } END { printf "%d", sum }' "$LOGS/$1.cpu"; } # STEP
 
-# Repeats Surefire's summary, because the end of a step's output may not reach back to it, and a CI service may keep only our last lines.
-print_failed_tests() { # STEP
-  awk -v step="$1" '/^\[ERROR\] (Failures|Errors):/, /Tests run:/ { if (++lines <= 12) print step ": " substr($0, 1, 300) }' "$LOGS/$1.log"
+# Repeats Surefire's summary and the message of `fail`, or else the first errors, or else the last lines.
+print_cause() { # STEP
+  local log=$LOGS/$1.log cause
+  cause=$(sed -nE '/^\[ERROR\] (Failures|Errors):/,/Tests run:/p; /^FAILED/p' "$log")
+  [[ -n $cause ]] || cause=$(grep -E '^\[(ERROR\]|WARNING\] .*\.java:)' "$log") || cause=$(tail -n 5 "$log")
+  printf '\n%s: %s. Repeat it with: TEST_SEED=%s .ci/run %s\n' "$1" "${STATE[$1]}" "${TEST_SEED:-}" "$1"
+  awk 'NR <= 8 { print "  " substr($0, 1, 300) }' <<<"$cause"
 }
 
 # Prints the end of each failed step's output, what was skipped, and the times. Fails unless every selected step has passed.
@@ -124,9 +128,6 @@ report_steps() {
         ;;
     esac
   done
-  for name in "${STEPS[@]}"; do
-    [[ ${STATE[$name]:-} != FAILED ]] || print_failed_tests "$name"
-  done
   printf '\n%-18s %-8s %8s %8s %8s\n' step result 'start/s' 'wall/s' 'CPU/s'
   for name in "${STEPS[@]}"; do
     if [[ -n ${TOOK[$name]:-} ]]; then
@@ -136,5 +137,9 @@ report_steps() {
     fi
   done
   printf '%-18s %-8s %8s %8s\n' total "$( ((status)) && echo FAILED || echo "$result")" 0 "$SECONDS"
+  # Last, because a CI service may keep only the last lines.
+  for name in "${STEPS[@]}"; do
+    [[ ! ${STATE[$name]:-} =~ FAILED|TIMEOUT ]] || print_cause "$name"
+  done
   return "$status"
 }

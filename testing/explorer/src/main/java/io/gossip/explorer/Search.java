@@ -23,12 +23,12 @@ import java.util.stream.LongStream;
 record Search(Duration duration, long firstSeed, Map<String, String> options) {
     static final String USAGE =
             "Usage: .ci/explore MINUTES [FIRST_SEED] [--seeds=COUNT] [--skip=SEED,...] [--jobs=COUNT] [--disks]"
-                    + " [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
+                    + " [--harsh] [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
 
     private static final int MIN_SEEDS_FOR_COVERAGE = 100;
     private static final String SEED = "-?[0-9]{1,18}";
     private static final String OPTION = "--(seeds=[1-9][0-9]{0,8}|jobs=[1-9][0-9]{0,2}|skip=(" + SEED + "(," + SEED
-            + ")*+)?|disks|fail-fast|no-shrink|verbose)";
+            + ")*+)?|disks|harsh|fail-fast|no-shrink|verbose)";
 
     /** {@return the search; empty if the arguments are wrong} */
     static Optional<Search> parse(List<String> arguments, long defaultSeed) {
@@ -65,7 +65,13 @@ record Search(Duration duration, long firstSeed, Map<String, String> options) {
                 .filter(seed -> !skipped.contains(Long.toString(seed)))
                 .filter(seed -> !options.containsKey("--disks")
                         || RandomScenario.of(seed).has(Trait.DISKS))
+                .filter(seed -> !options.containsKey("--harsh") || isInHarshMix(seed))
                 .limit(count());
+    }
+
+    /** All harsh seeds, and two in eleven ordinary ones. Eleven shares no factor with the periods that select the settings. */
+    private static boolean isInHarshMix(long seed) {
+        return seed % 2 != 0 || Math.floorMod(seed, 11) < 2;
     }
 
     private int count() {
