@@ -894,7 +894,7 @@
                   <!-- Both are what Error Prone asks for. -->
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-XDprocloader=SharedProcessorLoader</arg> <!-- Optional: see .ci/SharedProcessorLoader.java. -->
+                  <arg>-XDprocloader=SharedProcessorLoader</arg> <!-- Optional: see .ci/lib/SharedProcessorLoader.java. -->
                   <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-.*|(?!${gossip.lint.files}$).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
@@ -1044,7 +1044,7 @@
 
     <!--
       `mvn -Papi-check verify -DskipTests` compares the API of each library module with that of the last release, which
-      `.ci/baseline` builds, and fails where code that was written for it would no longer compile or link.
+      `.ci/lib/baseline` builds, and fails where code that was written for it would no longer compile or link.
       `-Dgossip.baseline.version=V` selects an earlier release.
     -->
     <profile>
@@ -1072,7 +1072,7 @@
                       <files>
                         <file>${gossip.baseline}/api-${gossip.baseline.version}</file>
                       </files>
-                      <message>Nothing to compare with: run .ci/baseline first.</message>
+                      <message>Nothing to compare with: run .ci/lib/baseline first.</message>
                     </requireFilesExist>
                   </rules>
                 </configuration>

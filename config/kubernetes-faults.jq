@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# The checks of .ci/control-plane.sh. The input is the list of live resources, $wanted holds the applied manifests, and $previous
+# The checks of testing/deployment/control-plane.sh. The input is the list of live resources, $wanted holds the applied manifests, and $previous
 # holds the live resources before they were applied. The output is one line per fault.
 
 def containers: .[] | select(.kind == "StatefulSet") | .spec.template.spec.containers[];

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# What .ci/shop.sh needs to know to run the pod named $pod. The input is the list of live resources.
+# What testing/deployment/shop.sh needs to know to run the pod named $pod. The input is the list of live resources.
 
 def all_of($kind): .items[] | select(.kind == $kind);
 def named($kind; $name): all_of($kind) | select(.metadata.name == $name);

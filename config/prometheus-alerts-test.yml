@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Tests of docs/prometheus-alerts.yml, which .ci/alerts runs. Each has one sample a minute, and lists all alerts that fire after an
+# Tests of docs/prometheus-alerts.yml, which testing/deployment/alerts runs. Each has one sample a minute, and lists all alerts that fire after an
 # hour, with the number of their series. "1x58 0 0" is a value that has been 0 for the last two samples.
 rule_files: [../docs/prometheus-alerts.yml]
 tests:

@@ -78,7 +78,7 @@
 
   <build>
     <plugins>
-      <!-- The projects in the subdirectories are not modules. .ci/platforms builds and runs them. -->
+      <!-- The projects in the subdirectories are not modules. testing/platforms/platforms builds and runs them. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>

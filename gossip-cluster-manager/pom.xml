@@ -133,7 +133,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- For .ci/compatible. -->
+          <!-- For .ci/release/compatible. -->
           <execution>
             <id>class-path</id>
             <phase>package</phase>
@@ -168,9 +168,9 @@
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>${gossip.leftOut}</exclude>
-            <!-- These need root or the jars of a release, or take long, so `.ci/sessions` runs them. -->
+            <!-- These need root or the jars of a release, or take long, so `testing/system/sessions` runs them. -->
             <exclude>LossyNetworkIT, FallbackIT, LeavingIT, LiteBesideReleaseIT, MixedReleasesIT, ParallelRequestsIT, SlowJoinIT, StoreSwitchIT</exclude>
-            <!-- These need root and Go, so `.ci/consistent` runs them. -->
+            <!-- These need root and Go, so `testing/system/consistent` runs them. -->
             <exclude>io/gossip/cluster/consistent/*</exclude>
           </excludes>
           <systemPropertyVariables>

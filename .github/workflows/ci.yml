@@ -38,7 +38,7 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: ~/.cache/gossip-ci
-          key: gossip-ci-${{ env.JAVA_HOME }}-${{ hashFiles('.ci/baseline', 'testing/interop/chitchat-peer/src/**', 'testing/interop/chitchat-peer/Cargo.toml') }}
+          key: gossip-ci-${{ env.JAVA_HOME }}-${{ hashFiles('.ci/lib/baseline', 'testing/interop/chitchat-peer/src/**', 'testing/interop/chitchat-peer/Cargo.toml') }}
 
       # Root is needed to create network namespaces and to install missing packages. Root keeps the runner's home directory,
       # which holds the Rust toolchain and the cached Maven repository. Java ignores HOME, so Maven gets user.home as well.

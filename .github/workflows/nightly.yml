@@ -47,7 +47,7 @@ jobs:
           echo "value=$seed" >>"$GITHUB_OUTPUT"
           echo "Random seed: $seed" | tee -a "$GITHUB_STEP_SUMMARY"
 
-  # The README's commands on real machines. The job on ARM takes the place of .ci/arm.
+  # The README's commands on real machines. The job on ARM takes the place of testing/platforms/arm.
   platform:
     name: ${{ matrix.runner }}
     permissions:
@@ -122,14 +122,14 @@ jobs:
       - name: Build the images, and load them into a cluster
         run: |
           version=$(sed -n 's/.*name: gossip,.*newTag: \(.*\)}/\1/p' deploy/shop/kustomization.yaml)
-          .ci/outside example "$RUNNER_TEMP/outside" launcher
+          testing/platforms/outside example "$RUNNER_TEMP/outside" launcher
           docker build -f deploy/shop/Dockerfile -t registry.example/shop:1 -t registry.example/shop:2 "$RUNNER_TEMP/outside/launcher"
           docker build -t "registry.example/gossip:$version" .
           kind create cluster --kubeconfig "$RUNNER_TEMP/kubeconfig" --wait 5m
           for image in shop:1 shop:2 "gossip:$version"; do kind load docker-image "registry.example/$image"; done
 
       - name: Test
-        run: SHOP_JAR="$RUNNER_TEMP/outside/launcher/target/shop.jar" .ci/kubernetes --kubeconfig "$RUNNER_TEMP/kubeconfig"
+        run: SHOP_JAR="$RUNNER_TEMP/outside/launcher/target/shop.jar" testing/deployment/kubernetes --kubeconfig "$RUNNER_TEMP/kubeconfig"
 
       - name: Upload the logs
         if: failure()
@@ -168,7 +168,7 @@ jobs:
             command: .ci/explore 120 $RANDOM_SEED
             minutes: 170
           - name: planted-bugs
-            command: .ci/planted --seed=$RANDOM_SEED
+            command: testing/explorer/bin/planted --seed=$RANDOM_SEED
             minutes: 120
           - name: mirrors
             command: >-
@@ -230,19 +230,19 @@ jobs:
 
           # Long tests that take the fresh seed.
           - name: consistent-data
-            command: .ci/consistent long -Dgossip.randomSeed=$RANDOM_SEED
+            command: testing/system/consistent long -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 150
           - name: web-sessions
-            command: .ci/sessions long replacement loss upgrade blocked-port limit parallel switch vertx-web -Dgossip.randomSeed=$RANDOM_SEED
+            command: testing/system/sessions long replacement loss upgrade blocked-port limit parallel switch vertx-web -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 120
           - name: web-sessions-handover
-            command: .ci/sessions long restart scale-down -Dgossip.randomSeed=$RANDOM_SEED
+            command: testing/system/sessions long restart scale-down -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
           - name: web-sessions-mixed-releases
-            command: .ci/sessions long freeze partition -Dgossip.randomSeed=$RANDOM_SEED
+            command: testing/system/sessions long freeze partition -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 60
           - name: web-sessions-slow-join
-            command: .ci/sessions long slow-join -Dgossip.randomSeed=$RANDOM_SEED
+            command: testing/system/sessions long slow-join -Dgossip.randomSeed=$RANDOM_SEED
             minutes: 30
           - name: cluster-manager-kills
             command: mvn -Pkills -pl gossip-cluster-manager -am verify -Dgossip.randomSeed=$RANDOM_SEED
@@ -252,7 +252,7 @@ jobs:
             minutes: 120
           - name: mixed-rollout
             command: >-
-              .ci/baseline 0.6.0 && mvn -Pinterop -pl testing/interop -am test -Dtest=MixedRolloutTest
+              .ci/lib/baseline 0.6.0 && mvn -Pinterop -pl testing/interop -am test -Dtest=MixedRolloutTest
               -Dsurefire.failIfNoSpecifiedTests=false -Dgossip.release=$PWD/target/baseline/gossip-0.6.0.jar
             minutes: 30
           - name: malformed-datagrams
@@ -287,7 +287,7 @@ jobs:
             minutes: 30
           - name: proxy
             build: -DskipTests package
-            command: .ci/proxy long
+            command: testing/system/proxy long
             minutes: 10
           - name: exit-handover
             command: >-
@@ -334,64 +334,64 @@ jobs:
             minutes: 45
           - name: upgrades
             build: -DskipTests package
-            command: .ci/compatible upgrade
+            command: .ci/release/compatible upgrade
             minutes: 45
           - name: drop-in
             build: -DskipTests package
-            command: .ci/drop-in long
+            command: testing/system/drop-in long
             minutes: 15
           - name: rollouts
             build: -DskipTests package
-            command: .ci/rollouts
+            command: testing/system/rollouts
             minutes: 45
           - name: discovery
             build: -DskipTests package
-            command: .ci/discovery long
+            command: testing/system/discovery long
             minutes: 45
           - name: lossy-catch-up
             build: -DskipTests package
-            command: .ci/lossy-catch-up long
+            command: testing/system/lossy-catch-up long
             minutes: 45
           - name: bad-network
             build: -DskipTests package
-            command: .ci/bad-network 20
+            command: testing/system/bad-network 20
             minutes: 60
           - name: detection
             build: -DskipTests package
-            command: .ci/detection --systems gossip,0.3.0
+            command: testing/system/detection --systems gossip,0.3.0
             minutes: 60
           - name: detection-of-pauses
             build: -DskipTests package
-            command: .ci/detection --systems recommended,0.5.0 cut long-pause freeze kill
+            command: testing/system/detection --systems recommended,0.5.0 cut long-pause freeze kill
             minutes: 60
           - name: detection-under-loss
             build: -DskipTests package
-            command: for members in 3 6 20; do .ci/detection --members $members pause stall loss || exit; done
+            command: for members in 3 6 20; do testing/system/detection --members $members pause stall loss || exit; done
             minutes: 150
           - name: small-datagrams
             build: -DskipTests package
-            command: .ci/small-datagrams
+            command: testing/system/small-datagrams
             minutes: 30
           - name: containers
-            command: .ci/containers
+            command: testing/deployment/containers
             minutes: 45
           - name: alerts
-            command: .ci/alerts
+            command: testing/deployment/alerts
             minutes: 10
           - name: prometheus
-            command: .ci/prometheus
+            command: testing/deployment/prometheus
             minutes: 30
           - name: spring-boot
-            command: .ci/platforms spring-boot
+            command: testing/platforms/platforms spring-boot
             minutes: 30
           - name: wine
-            command: .ci/windows
+            command: testing/platforms/windows
             minutes: 90
           - name: readme
-            command: .ci/readme
+            command: testing/platforms/readme
             minutes: 30
           - name: reproducible-javadoc
-            command: .ci/reproducible --javadoc
+            command: .ci/release/reproducible --javadoc
             minutes: 45
     env:
       COMMAND: ${{ matrix.command }}
@@ -412,10 +412,10 @@ jobs:
         run: |
           sudo apt-get -qq update
           sudo apt-get -qq -y install --no-install-recommends iproute2 nftables nginx
-          # .ci/discovery runs in a user namespace, where root has no special access to the runner's home directory.
+          # testing/system/discovery runs in a user namespace, where root has no special access to the runner's home directory.
           chmod o+x "$HOME"
 
-      - name: Install podman, and micromamba, with which .ci/containers installs Kubernetes
+      - name: Install podman, and micromamba, with which testing/deployment/containers installs Kubernetes
         if: matrix.name == 'containers'
         timeout-minutes: 5
         run: |
@@ -423,7 +423,7 @@ jobs:
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
 
-      - name: Install Wine, and micromamba, with which .ci/windows installs the JDK
+      - name: Install Wine, and micromamba, with which testing/platforms/windows installs the JDK
         if: matrix.name == 'wine'
         timeout-minutes: 10
         run: |

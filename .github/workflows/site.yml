@@ -30,7 +30,7 @@ jobs:
           java-version: 17
           cache: maven
 
-      - run: .ci/site
+      - run: .ci/release/site
 
       - uses: actions/upload-pages-artifact@v4
         with:

@@ -35,7 +35,7 @@ func send(id int, kind string, body map[string]any) {
 	fmt.Println(string(line))
 }
 
-// runMember runs one member for `.ci/detection`, with the input and output of the class DetectionMember.
+// runMember runs one member for `testing/system/detection`, with the input and output of the class DetectionMember.
 func runMember(address, seed string) {
 	own := netip.MustParseAddrPort(address)
 	config := memberlist.DefaultLANConfig()

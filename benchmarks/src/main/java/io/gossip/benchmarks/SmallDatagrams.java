@@ -19,7 +19,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The members on one side of the network that {@code .ci/small-datagrams} creates. They limit datagrams to 1,232 bytes,
+ * The members on one side of the network that {@code testing/system/small-datagrams} creates. They limit datagrams to 1,232 bytes,
  * and otherwise use the defaults.
  */
 public final class SmallDatagrams {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the pages, the shop's files and .ci/kubernetes together, because only the nightly run has a cluster. */
+/** Keeps the pages, the shop's files and testing/deployment/kubernetes together, because only the nightly run has a cluster. */
 class ProductionPageTest {
     private static final Pattern MARKED_BLOCK = Pattern.compile("<!-- kubernetes:(\\S+) -->\\R *```");
     private static final Pattern USE_OF_A_BLOCK = Pattern.compile("(?m)^[^#\\n]*\\b(?:must|page) ([a-z-]+)");
@@ -29,8 +29,8 @@ class ProductionPageTest {
 
     @Test
     void theKubernetesTestRunsExactlyTheMarkedBlocks() throws IOException {
-        List<String> used =
-                names(USE_OF_A_BLOCK, SourceTree.path(".ci/kubernetes")).toList();
+        List<String> used = names(USE_OF_A_BLOCK, SourceTree.path("testing/deployment/kubernetes"))
+                .toList();
 
         try (Stream<Path> pages = Files.list(SourceTree.path("docs/operations"))) {
             assertThat(pages.flatMap(page -> names(MARKED_BLOCK, page)))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The suite that vertx-web runs on each of its session stores, with a {@link GossipSessionStore} in a cluster of two. It needs the
- * port 8080, so {@code .ci/sessions} runs it in a network namespace.
+ * port 8080, so {@code testing/system/sessions} runs it in a network namespace.
  *
  * <p>{@link GossipSessionHandlerIT} has four more tests, which are about the generic store. {@code testRetryTimeout} demands its long
  * retry, {@code testClusteredSession} and {@code testDelayedLookupWithRequestUpgrade} create it themselves, and

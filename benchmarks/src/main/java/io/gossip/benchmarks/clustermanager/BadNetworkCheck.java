@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The test behind {@code .ci/bad-network}. Three event bus members run on hosts whose links lose packets, and are
+ * The test behind {@code testing/system/bad-network}. Three event bus members run on hosts whose links lose packets, and are
  * partitioned and healed. Each member sends requests continuously, which must reach exactly the members on its side.
  */
 public final class BadNetworkCheck {

@@ -13,7 +13,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * The measurements of {@code .ci/detection} for one system, all in one cluster. It prints the input of {@code
+ * The measurements of {@code testing/system/detection} for one system, all in one cluster. It prints the input of {@code
  * benchmarks/table.awk}. The script describes the cases and the settings, and checks the goals.
  */
 public final class DetectionRun {

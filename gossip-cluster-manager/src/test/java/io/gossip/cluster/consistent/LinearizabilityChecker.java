@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-/** Checks a history with Porcupine, through the Go program in {@code src/test/go}, which {@code .ci/consistent} builds. */
+/** Checks a history with Porcupine, through the Go program in {@code src/test/go}, which {@code testing/system/consistent} builds. */
 final class LinearizabilityChecker {
     private static final Path PROGRAM = Path.of("target", "linearizability");
 

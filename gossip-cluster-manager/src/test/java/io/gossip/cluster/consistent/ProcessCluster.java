@@ -58,7 +58,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
     /** Returns the JVM options with which a member runs an earlier release. */
     static List<String> releaseOptions(String version) {
         Path jars = Path.of("..", "target", "baseline", "cluster-manager-" + version);
-        assertThat(jars).as("the jars that .ci/baseline builds").isDirectory();
+        assertThat(jars).as("the jars that .ci/lib/baseline builds").isDirectory();
         List<String> classPath =
                 new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
         classPath.removeIf(entry -> !entry.contains("test-classes") && !entry.contains("test-kit"));

@@ -11,7 +11,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.healthchecks.Status;
 
 /**
- * The application that {@code .ci/rollouts} replaces. It has the operations of {@link UpgradeProcess} and the path {@code /ready} on port
+ * The application that {@code testing/system/rollouts} replaces. It has the operations of {@link UpgradeProcess} and the path {@code /ready} on port
  * 8080, and takes its settings from the environment. It may use only the API of 0.4.0.
  */
 public final class RolloutProcess {

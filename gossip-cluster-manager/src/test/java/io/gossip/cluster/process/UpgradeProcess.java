@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application that {@code .ci/compatible} upgrades and rolls back. The script compiles it against the release and runs it
+ * The application that {@code .ci/release/compatible} upgrades and rolls back. The script compiles it against the release and runs it
  * with both versions, so it may use released API only. Each HTTP path runs one operation and returns its result as text.
  */
 public final class UpgradeProcess {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Sessions travel in gossip keys where the peer port cannot be used. The tests need the jars of 0.2.0 or root, so
- * {@code .ci/sessions} runs them.
+ * {@code testing/system/sessions} runs them.
  */
 class FallbackIT {
     private static final int MEMBERS = 3;

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A lite member meets the released cluster managers. It needs their jars, so {@code .ci/sessions} runs it. */
+/** A lite member meets the released cluster managers. It needs their jars, so {@code testing/system/sessions} runs it. */
 class LiteBesideReleaseIT {
     private static final int EXPECTED_MEMBERS = 3;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A member joins and sessions are written in a network that drops packets. It needs root, so {@code .ci/sessions} runs it. */
+/** A member joins and sessions are written in a network that drops packets. It needs root, so {@code testing/system/sessions} runs it. */
 class LossyNetworkIT {
     private static final int WRITES = Scale.of("writes", 30, 300);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Members lose contact while two releases run. The tests need root and the jars of the releases, so {@code .ci/sessions} runs them.
+ * Members lose contact while two releases run. The tests need root and the jars of the releases, so {@code testing/system/sessions} runs them.
  *
  * <p>The tests mostly wait, each in its own namespace, so their long forms run concurrently.
  *

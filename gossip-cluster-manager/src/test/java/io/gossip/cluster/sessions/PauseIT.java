@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 
-/** Publications and requests beside a process that is stopped by a signal. The long form is {@code .ci/sessions long pause}. */
+/** Publications and requests beside a process that is stopped by a signal. The long form is {@code testing/system/sessions long pause}. */
 @Timeout(900)
 @DisabledOnOs(OS.WINDOWS)
 class PauseIT {

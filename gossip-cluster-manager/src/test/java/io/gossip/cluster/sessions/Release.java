@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The version of the library that a member runs. {@code .ci/baseline} builds the earlier ones. */
+/** The version of the library that a member runs. {@code .ci/lib/baseline} builds the earlier ones. */
 enum Release {
     /** The code under test. */
     CURRENT("", ""),
@@ -55,7 +55,7 @@ enum Release {
             String artifact = "gossip-" + module;
             Path jar =
                     repository.resolve(Path.of("io", "gossip", artifact, version, artifact + "-" + version + ".jar"));
-            assertThat(jar).as("the jar that .ci/baseline builds").exists();
+            assertThat(jar).as("the jar that .ci/lib/baseline builds").exists();
             entries.add(jar.toString());
         }
         return String.join(File.pathSeparator, entries);

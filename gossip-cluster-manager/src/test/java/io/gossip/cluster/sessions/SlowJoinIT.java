@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A ready member is paused while a new one downloads the sessions over a slow link. The test prints how long operations take after each
- * pause, and asserts only that they do not wait for the download. It needs root, so {@code .ci/sessions} runs it.
+ * pause, and asserts only that they do not wait for the download. It needs root, so {@code testing/system/sessions} runs it.
  */
 class SlowJoinIT {
     private static final int SESSIONS = Scale.of("count", 30_000, 100_000);

@@ -3,7 +3,7 @@
  * Black-box tests of web sessions in clusters of real JVM processes with default settings.
  *
  * <p>The test keeps a model of all writes ({@code SessionModel}) and compares it with what the members read. The profile {@code all-tests}
- * runs the short forms that need only the loopback. {@code .ci/sessions} runs the others, and the long forms.
+ * runs the short forms that need only the loopback. {@code testing/system/sessions} runs the others, and the long forms.
  */
 @NullMarked
 package io.gossip.cluster.sessions;

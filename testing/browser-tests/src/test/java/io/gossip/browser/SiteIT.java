@@ -18,7 +18,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /**
- * Tests the site that {@code .ci/site} has built, from its files. The browser can resolve no name, and a request that
+ * Tests the site that {@code .ci/release/site} has built, from its files. The browser can resolve no name, and a request that
  * fails is a console error.
  */
 @EnabledIfSystemProperty(named = "gossip.site", matches = ".+", disabledReason = "pass the site's directory")

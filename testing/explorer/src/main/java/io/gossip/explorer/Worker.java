@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A JVM that runs one random scenario after the other. Simulations cannot overlap within a JVM, so each core needs one. */
 final class Worker implements AutoCloseable {
-    /** The tuning that {@code .ci/build.sh} chooses. Other options might write to the output, which carries the reports. */
+    /** The tuning that {@code .ci/lib/build.sh} chooses. Other options might write to the output, which carries the reports. */
     private static final String INHERITED_OPTIONS =
             "-XX:(.*HugePages|\\w*(Inline|Loop|TypeProfile|Metaspace)\\w*=\\w+)";
 

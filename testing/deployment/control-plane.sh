@@ -1,0 +1,202 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+#
+# The part "kubernetes" of testing/deployment/containers. Nodes and volumes are only API objects, so pods are admitted and scheduled but do not
+# run, and network policies are evaluated here instead of being enforced.
+
+readonly PORT=21700 TOOLS=$CACHE/kubernetes CURRENT=$PWD/deploy
+NAMESPACE=""
+SCENARIOS=0
+
+have_tools() {
+  local tool
+  for tool in etcd kube-{apiserver,scheduler,controller-manager} kubectl helm jq openssl; do
+    command -v "$tool" >/dev/null || return 1
+  done
+  [[ $(helm version --short) != v[23].* ]]
+}
+
+prepare_kubernetes() {
+  have_tools && return
+  PATH=$TOOLS/bin:$PATH
+  have_tools && return
+  command -v micromamba >/dev/null || fail "put etcd, the Kubernetes servers, kubectl, Helm 4, jq and openssl on the PATH, or micromamba"
+  micromamba create -y -q -p "$TOOLS" -c conda-forge etcd kubernetes-server kubernetes-client 'kubernetes-helm>=4' jq openssl
+  hash -r
+  have_tools || fail "micromamba did not install the tools in $TOOLS"
+}
+
+start_servers() {
+  local etcd=http://127.0.0.1:$((PORT + 1)) etcd_peer=http://127.0.0.1:$((PORT + 2)) api=https://127.0.0.1:$PORT token
+  rm -rf "$WORK/etcd" # Each part has a cluster of its own.
+  token=$(openssl rand -hex 16)
+  printf '%s,admin,1,system:masters\n' "$token" >"$WORK/tokens.csv"
+  openssl genrsa -out "$WORK/accounts.key" 2048 2>/dev/null
+
+  launch etcd local etcd --data-dir "$WORK/etcd" --unsafe-no-fsync --listen-client-urls "$etcd" --advertise-client-urls "$etcd" \
+    --listen-peer-urls "$etcd_peer" --initial-advertise-peer-urls "$etcd_peer" --initial-cluster "default=$etcd_peer"
+  await etcd 'ready to serve client requests'
+
+  launch api local kube-apiserver --etcd-servers "$etcd" --bind-address 127.0.0.1 --advertise-address 127.0.0.1 --secure-port "$PORT" \
+    --endpoint-reconciler-type none --cert-dir "$WORK/certs" --token-auth-file "$WORK/tokens.csv" --authorization-mode RBAC \
+    --service-account-key-file "$WORK/accounts.key" --service-account-signing-key-file "$WORK/accounts.key" \
+    --service-account-issuer "$api" --service-cluster-ip-range 10.96.0.0/16 --disable-admission-plugins TaintNodesByCondition
+  await api 'Serving securely'
+
+  export KUBECONFIG=$WORK/kubeconfig
+  {
+    kubectl config set-cluster test --server "$api" --certificate-authority "$WORK/certs/apiserver.crt"
+    kubectl config set-credentials test --token "$token"
+    kubectl config set-context test --cluster test --user test
+    kubectl config use-context test
+  } >/dev/null
+  eventually "the API server did not become ready" silently kubectl get --raw /readyz
+  printf '%s, Helm %s\n' "$(kube-apiserver --version)" "$(helm version --short)"
+}
+
+kube() { kubectl --namespace "$NAMESPACE" --request-timeout 60s "$@"; }
+
+begin_scenario() { # TITLE
+  printf '%s\n' "$1"
+  NAMESPACE=test-$((++SCENARIOS))
+  rm -f "$WORK/live.json"
+  # No controller runs that would create the default service account.
+  kube create -f - >/dev/null <<EOF
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: $NAMESPACE
+  labels: {pod-security.kubernetes.io/enforce: restricted}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: default
+EOF
+}
+
+# Asks the server to admit a pod as the StatefulSet controller would create it.
+admit_pod() { # JQ_FILTER that changes the pod
+  jq '.items[] | select(.kind == "StatefulSet") | .spec as $set | $set.template
+    | .apiVersion = "v1" | .kind = "Pod" | .metadata.name = "member-0"
+    | .spec.volumes += [$set.volumeClaimTemplates[]?.metadata.name | {name: ., persistentVolumeClaim: {claimName: .}}]
+    | '"$1" "$WORK/live.json" | kube create --dry-run=server -f - >/dev/null
+}
+
+# Reads the live resources, and prints one line per fault. The pods of the previous step count too, because they still run
+# while the StatefulSet replaces them one at a time.
+find_faults() { # FILE with the manifests that were applied
+  cp "$WORK/live.json" "$WORK/previous.json" 2>/dev/null || printf '{"items": []}' >"$WORK/previous.json"
+  kube get statefulsets,services,networkpolicies -o json >"$WORK/live.json"
+  kube create --dry-run=client --validate=false -o json -f "$1" >"$WORK/wanted.json"
+  jq -r --slurpfile wanted "$WORK/wanted.json" --slurpfile previous "$WORK/previous.json" -f config/kubernetes-faults.jq "$WORK/live.json"
+}
+
+check() { # STEP FILE
+  local faults
+  faults=$(find_faults "$2")
+  [[ -z $faults ]] || fail "$1: $faults"
+  admit_pod . || fail "$1: the pod is not admitted"
+}
+
+apply() { # STEP KUSTOMIZATION FLAG...
+  kubectl kustomize "$2" >"$WORK/applied.yaml"
+  kube apply "${@:3}" -f "$WORK/applied.yaml" >/dev/null
+  [[ $1 == unchecked ]] || check "$1" "$WORK/applied.yaml"
+}
+
+run_helm() { # STEP ARGUMENT...
+  helm --namespace "$NAMESPACE" "${@:2}" >/dev/null
+  helm --namespace "$NAMESPACE" get manifest one >"$WORK/applied.yaml"
+  check "$1" "$WORK/applied.yaml"
+}
+
+test_manifests() { # VERSION DIRECTORY FLAG
+  begin_scenario "kubectl apply $3, $2: $1, current, $1, current"
+  apply install "$WORK/$1/deploy/kubernetes/$2" "$3"
+  apply upgrade "$CURRENT/kubernetes/$2" "$3"
+  apply rollback "$WORK/$1/deploy/kubernetes/$2" "$3"
+  apply "second upgrade" "$CURRENT/kubernetes/$2" "$3"
+}
+
+# Users' overlays were written against the base of a release.
+test_old_overlay() { # VERSION
+  begin_scenario "the overlay of $1 on the current base"
+  local copy=$WORK/overlay-$1
+  mkdir "$copy"
+  cp -r "$CURRENT/kubernetes/base" "$WORK/$1/deploy/kubernetes/overlays" "$copy"
+  apply install "$WORK/$1/deploy/kubernetes/overlays/production"
+  apply upgrade "$copy/overlays/production"
+}
+
+test_chart() { # VERSION APPLY_FLAG VALUES_FLAG
+  begin_scenario "helm $2 $3: $1, current, rollback"
+  run_helm install install one "$WORK/$1/deploy/helm/gossip" "$2" --set persistence.enabled=true,tokenSecret=tokens
+  run_helm upgrade upgrade one "$CURRENT/helm/gossip" "$2" "$3"
+  run_helm rollback rollback one 1 "$2"
+}
+
+test_installation() {
+  begin_scenario "installation of the manifests"
+  apply install "$CURRENT/kubernetes/base"
+  begin_scenario "installation of the chart"
+  run_helm install install one "$CURRENT/helm/gossip"
+  run_helm "all features" upgrade one "$CURRENT/helm/gossip" \
+    --set 'gossipSecret=secrets,tokenSecret=tokens,env.GOSSIP_LOG=debug,extraSeeds={192.0.2.7:7280},user=null'
+}
+
+# Also shows that the checks can fail.
+test_damaged_installation() {
+  begin_scenario "an installation that lost a port between 0.1.0 and 0.2.0 is detected, and an upgrade repairs it"
+  apply install "$WORK/0.1.0/deploy/kubernetes/base"
+  apply unchecked "$WORK/0.2.0/deploy/kubernetes/base"
+  [[ $(find_faults "$WORK/applied.yaml") == *"differ from the manifest"*"blocks 7280/TCP"* ]] || fail "the lost port was not detected"
+  apply upgrade "$CURRENT/kubernetes/base"
+  [[ $(admit_pod 'del(.spec.securityContext.seccompProfile)' 2>&1) == *'violates PodSecurity "restricted'* ]] \
+    || fail "the restricted pod security level is not enforced"
+}
+
+expect_notes() { # PATTERN VALUES
+  local notes
+  notes=$(helm install notes "$CURRENT/helm/gossip" --dry-run=client --set "$2" | sed -n '/^NOTES:/,$p')
+  # shellcheck disable=SC2053 # The right side is a pattern.
+  [[ $notes == $1 ]] || fail "with $2, the notes do not match $1: $notes"
+}
+
+test_notes() {
+  printf 'the notes of the chart\n'
+  expect_notes '*Set tokenSecret*neither encrypted*networkPolicy is off*' networkPolicy.enabled=false
+  expect_notes '*neither encrypted*extraSeeds opens*' 'extraSeeds={192.0.2.7:7280}'
+  expect_notes '*neither encrypted*hostNetwork bypasses*' hostNetwork=true
+  expect_notes '*/members' networkPolicy.enabled=false,gossipSecret=s,tokenSecret=t
+  expect_notes '*/members' 'networkPolicy.enabled=false,env.GOSSIP_SECRET_FILE=/s,extraArgs={--write-token-file=/t}'
+  expect_notes '*get secret t *Authorization: Bearer*' tokenSecret=t
+  expect_notes '*accept unencrypted*' networkPolicy.enabled=false,gossipSecret=s,env.GOSSIP_PLAIN=accept
+}
+
+test_upgrades() {
+  local releases release version commit mode
+  mapfile -t releases < <(.ci/lib/baseline --list)
+  for release in "${releases[@]}"; do
+    read -r version commit <<<"$release"
+    mkdir "$WORK/$version"
+    git archive "$commit" deploy | tar -xf - -C "$WORK/$version"
+    for mode in --server-side=false --server-side=true; do
+      test_manifests "$version" base "$mode"
+      test_manifests "$version" overlays/production "$mode"
+      test_chart "$version" "$mode" --reuse-values
+      test_chart "$version" "$mode" --reset-then-reuse-values
+    done
+    test_old_overlay "$version"
+  done
+}
+
+test_kubernetes() {
+  start_servers
+  test_scheduling
+  test_installation
+  test_notes
+  test_upgrades
+  test_damaged_installation
+  stop_all
+}
