@@ -74,6 +74,31 @@
       <artifactId>vertx-health-check</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-http-proxy</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-grpc-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-grpc-server</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -128,6 +153,7 @@
                   </excludes>
                   <includes>
                     <include>io.gossip:gossip-test-kit:*:*:test</include>
+                    <include>io.gossip:gossip-junit:*:*:test</include>
                     <include>io.gossip:gossip-core</include>
                     <include>io.gossip:gossip-config</include>
                     <include>io.gossip:gossip-transport-vertx</include>
