@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualExamplesTest {
     // Surefire runs a module's tests in the module's own folder.
     private static final Path ROOT = Path.of("..");
-    private static final Path PROGRAMS = Path.of("src", "main", "java", "io", "gossip", "examples");
+    private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\w+|\\S");
 
     private static final Pattern BLOCK = Pattern.compile(
             "(?:<!-- example:(?<program>\\S+) -->\\s+```\\w+|```java)\\n(?<code>.*?)\\n *```", Pattern.DOTALL);
@@ -85,9 +86,9 @@ class ManualExamplesTest {
 
         assertThat(quotations)
                 .isNotEmpty()
-                .allSatisfy(block -> assertThat(unindented(Files.readString(source(block.program()))))
+                .allSatisfy(block -> assertThat(tokens(Files.readString(source(block.program()))))
                         .as("%s, quoted in %s", block.program(), block.page())
-                        .contains(unindented(block.code())));
+                        .contains(tokens(block.code())));
     }
 
     @Test
@@ -123,8 +124,16 @@ class ManualExamplesTest {
         return output.toString();
     }
 
-    private static Path source(String program) {
-        return program.contains("/") ? Path.of(program) : PROGRAMS.resolve(program + ".java");
+    private static Path source(String program) throws IOException {
+        if (program.contains("/")) {
+            return Path.of(program);
+        }
+        try (Stream<Path> files = Files.walk(Path.of("src"))) {
+            List<Path> found =
+                    files.filter(file -> file.endsWith(program + ".java")).toList();
+            assertThat(found).as("the sources named %s", program).hasSize(1);
+            return found.get(0);
+        }
     }
 
     private static List<Block> blocks() throws IOException {
@@ -144,8 +153,8 @@ class ManualExamplesTest {
         return blocks;
     }
 
-    // A part of a class is indented less in a page.
-    private static String unindented(String code) {
-        return code.lines().map(String::strip).collect(Collectors.joining("\n"));
+    // A page may break its lines differently from the formatter.
+    private static String tokens(String code) {
+        return TOKEN.matcher(code).results().map(MatchResult::group).collect(Collectors.joining(" ", " ", " "));
     }
 }
