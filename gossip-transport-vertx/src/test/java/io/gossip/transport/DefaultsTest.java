@@ -91,6 +91,8 @@ class DefaultsTest {
 
     @Test
     void rejectsAnUnknownVersion() {
-        assertThatThrownBy(() -> recommended().setDefaults("0.8")).hasMessage("defaults must be 0.6 or 0.7, was '0.8'");
+        assertThatThrownBy(() -> recommended().setDefaults("0.8"))
+                .hasMessage(
+                        "defaults must be 0.6 or 0.7, was '0.8'. There are no defaults 0.8; the recommended value is 0.7");
     }
 }

@@ -18,7 +18,11 @@ public record VersionType(List<String> versions) implements ScalarType<String> {
     @Override
     public String read(String name, Object json) {
         String version = json.toString().replaceFirst("^(\\d+\\.\\d+)\\.0$", "$1");
-        OptionException.unless(versions.contains(version), name, Form.mustBe(expected(), json));
+        String advice = version.matches("\\d{1,9}\\.\\d{1,9}")
+                ? ". There are no defaults " + version + "; the recommended value is "
+                        + versions.get(versions.size() - 1)
+                : "";
+        OptionException.unless(versions.contains(version), name, Form.mustBe(expected(), json) + advice);
         return version;
     }
 
