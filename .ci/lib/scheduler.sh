@@ -1,33 +1,69 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Schedules the steps of .ci/run. A step starts when the steps that it needs have passed and a lane is free, in the order of
-# declaration. It has its own process group, so that everything it started can be stopped.
+# Schedules the steps of .ci/run, in the order of their table. Each step has its own process group, so that everything it started
+# can be stopped.
 #
-# The caller sets LANES and LOGS, defines `perform STEP COMMAND...`, and calls stop_steps when it exits.
+# The caller sets LANES and LOGS, defines `perform STEP` and `record STEP`, and calls stop_steps when it exits.
+# shellcheck disable=SC2034 # the other parts of .ci/run read the tables
 
 STEPS=()
-declare -A MINUTES=() NICE=() NEEDS=() COMMAND=() STATE=() PID=() BEGAN=() TOOK=()
+declare -A TIER=() LOAD=() BUDGET=() MINUTES=() NEEDS=() COMMAND=() STATE=() PID=() BEGAN=() TOOK=()
 
-step() { # NAME TIME_LIMIT_IN_MINUTES NICENESS NEEDED,STEPS|- COMMAND...
-  STEPS+=("$1")
-  MINUTES[$1]=$2 NICE[$1]=$3 NEEDS[$1]=${4#-} COMMAND[$1]=$(printf '%q ' "${@:5}")
+read_steps() { # FILE
+  local name tier load budget minutes needs command
+  while read -r name tier load budget minutes needs command || [[ -n $name ]]; do
+    [[ -n $name && $name != '#'* ]] || continue
+    [[ -z ${TIER[$name]:-} ]] || fail "$1 has two steps named '$name'"
+    [[ "$tier $load $budget $minutes" =~ ^(-|gate|all|release)\ (cpu|real|alone)\ (-|[0-9]+)\ [0-9]+$ && -n $command ]] ||
+      fail "this row of $1 does not fit the columns in its header: $name $tier $load $budget $minutes $needs $command"
+    STEPS+=("$name")
+    needs=${needs#-}
+    TIER[$name]=$tier LOAD[$name]=$load BUDGET[$name]=$budget MINUTES[$name]=$minutes NEEDS[$name]=${needs//,/ } COMMAND[$name]=$command
+  done <"$1"
 }
 
 # Also selects the steps that it needs.
 select_step() { # STEP
   local needed
+  [[ -n ${TIER[$1]:-} ]] || fail "there is no step '$1'. The steps are: ${STEPS[*]}"
   STATE[$1]=waiting
-  for needed in ${NEEDS[$1]//,/ }; do
-    select_step "$needed"
+  for needed in ${NEEDS[$1]}; do
+    [[ $needed == *'?' ]] || select_step "$needed"
   done
 }
 
-can_start() { # STEP
+is_ready() { # STEP
   local needed
-  [[ ${STATE[$1]:-} == waiting ]] && ((${#PID[@]} < LANES)) || return 1
-  for needed in ${NEEDS[$1]//,/ }; do
-    [[ ${STATE[$needed]} == passed || ${STATE[$needed]} == partial ]] || return 1
+  [[ ${STATE[$1]:-} == waiting ]] || return 1
+  for needed in ${NEEDS[$1]}; do
+    case $needed:${STATE[${needed%'?'}]:-} in
+      *:waiting | *:running) return 1 ;;
+      *:passed | *:skipped | *'?':*) ;;
+      *) return 1 ;;
+    esac
+  done
+}
+
+# A computation would starve a test in real time.
+has_lane() { # STEP
+  local other
+  for other in "${!PID[@]}"; do
+    [[ ${LOAD[$1]} != alone && ${LOAD[$1]} == "${LOAD[$other]}" ]] || return 1
+  done
+  ((${#PID[@]} < LANES))
+}
+
+# No step overtakes one that waits for a lane, and no long test starts before the earlier tiers have ended.
+start_steps() {
+  local name other
+  for name in "${STEPS[@]}"; do
+    is_ready "$name" || continue
+    has_lane "$name" || break
+    for other in "${!PID[@]}"; do
+      [[ ${TIER[$name]} != release || ${TIER[$other]} == release ]] || return 0
+    done
+    start_step "$name"
   done
 }
 
@@ -42,8 +78,7 @@ start_step() { # STEP
     set +m
     CPU_FILE=$LOGS/$1.cpu # Not local, because a failure leaves the function before the trap runs.
     trap 'times >"$CPU_FILE"' EXIT
-    renice -n "${NICE[$1]}" -p "$BASHPID" >/dev/null || true
-    eval "perform $1 ${COMMAND[$1]}"
+    perform "$1"
   ) </dev/null >>"$log" 2>&1 &
   PID[$1]=$! BEGAN[$1]=$SECONDS STATE[$1]=running
   set +m
@@ -62,6 +97,7 @@ end_step() { # STEP STATE
   kill -KILL -- "$group" || true
   unset "PID[$1]"
   printf '=== %s: %s (%s s)\n' "$1" "$2" "$SECONDS"
+  record "$1"
 } 2>/dev/null
 
 watch_step() { # STEP
@@ -70,7 +106,7 @@ watch_step() { # STEP
   elif ! wait "${PID[$1]}"; then
     end_step "$1" FAILED
   elif grep -q -e '--- SKIPPED' "$LOGS/$1.log"; then
-    end_step "$1" partial
+    end_step "$1" skipped
   else
     end_step "$1" passed
   fi
@@ -88,11 +124,7 @@ stop_steps() {
 run_steps() {
   local name
   while :; do
-    for name in "${STEPS[@]}"; do
-      if can_start "$name"; then
-        start_step "$name"
-      fi
-    done
+    start_steps
     ((${#PID[@]} > 0)) || break
     sleep 0.5
     for name in "${!PID[@]}"; do
@@ -100,46 +132,4 @@ run_steps() {
     done
   done
   wait
-}
-
-cpu_seconds() { awk -F '[ms ]+' '{ sum += 60 * ($1 + $3) + $2 + $4 } END { printf "%d", sum }' "$LOGS/$1.cpu"; } # STEP
-
-# Repeats Surefire's summary and the message of `fail`, or else the first errors, or else the last lines.
-print_cause() { # STEP
-  local log=$LOGS/$1.log cause
-  cause=$(sed -nE '/^\[ERROR\] (Failures|Errors):/,/Tests run:/p; /^FAILED/p' "$log")
-  [[ -n $cause ]] || cause=$(grep -E '^\[(ERROR\]|WARNING\] .*\.java:)' "$log") || cause=$(tail -n 5 "$log")
-  printf '\n%s: %s. Repeat it with: TEST_SEED=%s .ci/run %s\n' "$1" "${STATE[$1]}" "${TEST_SEED:-}" "$1"
-  awk 'NR <= 8 { print "  " substr($0, 1, 300) }' <<<"$cause"
-}
-
-# Prints the end of each failed step's output, what was skipped, and the times. Fails unless every selected step has passed.
-report_steps() {
-  local name status=0 result=passed
-  for name in "${STEPS[@]}"; do
-    case ${STATE[$name]:-passed} in
-      passed) ;;
-      partial) result=partial && sed -n "s/^.*--- SKIPPED/$name: SKIPPED/p" "$LOGS/$name.log" ;;
-      waiting) status=1 ;;
-      *)
-        status=1
-        printf '\n=== the end of %s\n' "$LOGS/$name.log"
-        tail -n 60 "$LOGS/$name.log"
-        ;;
-    esac
-  done
-  printf '\n%-18s %-8s %8s %8s %8s\n' step result 'start/s' 'wall/s' 'CPU/s'
-  for name in "${STEPS[@]}"; do
-    if [[ -n ${TOOK[$name]:-} ]]; then
-      printf '%-18s %-8s %8s %8s %8s\n' "$name" "${STATE[$name]}" "${BEGAN[$name]}" "${TOOK[$name]}" "$(cpu_seconds "$name")"
-    elif [[ -n ${STATE[$name]:-} ]]; then
-      printf '%-18s not run\n' "$name"
-    fi
-  done
-  printf '%-18s %-8s %8s %8s\n' total "$( ((status)) && echo FAILED || echo "$result")" 0 "$SECONDS"
-  # Last, because a CI service may keep only the last lines.
-  for name in "${STEPS[@]}"; do
-    [[ ! ${STATE[$name]:-} =~ FAILED|TIMEOUT ]] || print_cause "$name"
-  done
-  return "$status"
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs .ci/run for every pull request and every push to main. Add new checks to that script, so that they also run locally.
+# Runs the gate for every pull request and every push to main. Add new checks to .ci/steps, so that they also run locally.
 name: CI
 
 on:
@@ -20,7 +20,7 @@ jobs:
   ci:
     name: .ci/run
     runs-on: ubuntu-24.04
-    timeout-minutes: 100
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -30,24 +30,22 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: | # The last one is the default.
-            25
-            17
+          java-version: 17
           cache: maven
 
       - uses: actions/cache@v4
         with:
           path: ~/.cache/gossip-ci
-          key: gossip-ci-${{ env.JAVA_HOME }}-${{ hashFiles('.ci/lib/baseline', 'testing/interop/chitchat-peer/src/**', 'testing/interop/chitchat-peer/Cargo.toml') }}
+          key: gossip-ci-${{ env.JAVA_HOME }}-${{ hashFiles('.ci/lib/baseline') }}
 
       # Root is needed to create network namespaces and to install missing packages. Root keeps the runner's home directory,
-      # which holds the Rust toolchain and the cached Maven repository. Java ignores HOME, so Maven gets user.home as well.
+      # which holds the cached Maven repository. Java ignores HOME, so Maven gets user.home as well.
       - name: Build and test
-        timeout-minutes: 90 # Below the job's limit, so that the reports are still uploaded.
+        timeout-minutes: 50 # Below the job's limit, so that the reports are still uploaded.
         shell: bash
         run: |
           sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Duser.home=$HOME" \
-            "NEW_JAVA_HOME=$JAVA_HOME_25_X64" .ci/run 2>&1 | tee "$RUNNER_TEMP/ci.log"
+            .ci/run 2>&1 | tee "$RUNNER_TEMP/ci.log"
 
       - name: Make the files readable for the upload and the cache
         if: ${{ !cancelled() }}

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the pages, the shop's files and testing/deployment/kubernetes together, because only the nightly run has a cluster. */
+/** Keeps the pages, the shop's files and testing/deployment/kubernetes together, because only the release tier has a cluster. */
 class ProductionPageTest {
     private static final Pattern MARKED_BLOCK = Pattern.compile("<!-- kubernetes:(\\S+) -->\\R *```");
     private static final Pattern USE_OF_A_BLOCK = Pattern.compile("(?m)^[^#\\n]*\\b(?:must|page) ([a-z-]+)");

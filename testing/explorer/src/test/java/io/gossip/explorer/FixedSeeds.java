@@ -22,11 +22,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs random scenarios in two JVMs: those of the listed seeds, or the first {@code gossip.seeds}. Its name keeps it out of {@code mvn verify}, because it takes both cores for a minute.
- * {@code .ci/run} selects it.
+ * Runs random scenarios: those of the listed seeds, and the first {@code gossip.seeds}. A second JVM repeats three of them, or all with
+ * {@code -Dgossip.repeats=all}. The name keeps this class out of {@code mvn verify}, and {@code .ci/run} selects it.
  */
 class FixedSeeds {
     private static final int FIRST_SEEDS = Integer.getInteger("gossip.seeds", 0);
+    private static final int REPEATS = "all".equals(System.getProperty("gossip.repeats")) ? Integer.MAX_VALUE : 3;
 
     private static Map<Long, Report> run(Stream<Long> seeds) {
         try (Worker worker = new Worker(FIRST_SEEDS == 0)) {
@@ -44,10 +45,12 @@ class FixedSeeds {
 
         // In the opposite order, so that whatever one run leaves behind in its JVM shows as a difference.
         CompletableFuture<Map<Long, Report>> backwards = CompletableFuture.supplyAsync(
-                () -> run(seeds.stream().sorted(Comparator.reverseOrder())), task -> new Thread(task).start());
+                () -> run(seeds.stream().sorted(Comparator.reverseOrder()).limit(REPEATS)),
+                task -> new Thread(task).start());
         Map<Long, Report> reports = run(seeds.stream());
 
-        assertThat(seeds)
+        assertThat(backwards.join().keySet())
+                .isNotEmpty()
                 .filteredOn(seed ->
                         !Objects.equals(reports.get(seed), backwards.join().get(seed)))
                 .as("the seeds whose runs differ")
