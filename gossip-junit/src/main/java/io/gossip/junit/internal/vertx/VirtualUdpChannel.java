@@ -52,9 +52,12 @@ final class VirtualUdpChannel extends VirtualChannel implements DatagramChannel 
 
     @Override
     protected void doWrite(ChannelOutboundBuffer output) {
-        while (output.current() instanceof DatagramPacket packet) {
+        for (Object message = output.current(); message != null; message = output.current()) {
             try {
-                Objects.requireNonNull(socket).send(ByteBufUtil.getBytes(packet.content()), packet.recipient());
+                // Vert.x also writes an empty buffer, and waits for that write before it closes a socket.
+                if (message instanceof DatagramPacket packet) {
+                    Objects.requireNonNull(socket).send(ByteBufUtil.getBytes(packet.content()), packet.recipient());
+                }
                 output.remove();
             } catch (SocketException rejected) {
                 output.remove(rejected);
