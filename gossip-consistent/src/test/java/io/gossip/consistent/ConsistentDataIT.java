@@ -37,10 +37,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consistent data on members with real sockets, without a cluster manager. */
+/**
+ * Consistent data on members with real sockets, without a cluster manager. The explorer's {@code PlainNodeGroupTest} has the elections
+ * in virtual time, including the one that waits for the failure detector.
+ */
 class ConsistentDataIT {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
@@ -143,12 +144,11 @@ class ConsistentDataIT {
         assertThatThrownBy(() -> await(alone.restart(true))).hasMessageContaining("has left");
     }
 
-    @ParameterizedTest(name = "graceful leave and liveness connection: {0}")
-    @ValueSource(booleans = {true, false})
-    void rejoinsTheExistingGroupWhenTheSeedlessMemberIsRestarted(boolean isGraceful) {
+    @Test
+    void rejoinsTheExistingGroupWhenTheSeedlessMemberIsRestarted() {
         // Gossip rounds are so rare that the restarted member cannot learn of the group from them.
         UnaryOperator<GossipNodeOptions> singleExpected = options -> options.setExpectedMembers(1)
-                .setLifeLine(isGraceful)
+                .setLifeLine(true)
                 .setGossipIntervalMillis(3_000)
                 .setPhiThreshold(GossipNodeOptions.DEFAULT_PHI_THRESHOLD);
         GossipNodeOptions first = singleExpected.apply(options());
@@ -159,7 +159,7 @@ class ConsistentDataIT {
                         third, status -> status.isVoter() && status.voters().size() == 3))
                 .group();
 
-        await(isGraceful ? nodes.get(0).close() : nodes.get(0).abort());
+        await(nodes.get(0).close());
         ConsistentData again =
                 join(first.setListenAddress(nodes.get(0).listenAddress().toString()));
 

@@ -44,6 +44,7 @@ class FallbackIT {
         try (Network network = ProcessCluster.createNetwork();
                 ProcessCluster cluster = new ProcessCluster("blocked-port", network, 256)) {
             // A busy machine pauses members, and catching up through the fallback can exceed the default 8 s.
+            // The explorer's MapTimingTest has this case with the default settings.
             cluster.waitThroughPauses();
             network.drop("tcp dport " + ProcessCluster.PEER_PORT);
             Users users = startWithSessions(cluster, Release.CURRENT);

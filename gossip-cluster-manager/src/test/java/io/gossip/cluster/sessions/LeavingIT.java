@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Members stop gracefully while they hold the only copies of sessions. {@code testing/system/sessions} runs the tests, in continuous
  * integration too, because they are its check of the handover with real processes. Cases that come close to a time limit belong in
- * virtual time, in the explorer's {@code LeaveTest} and {@code SessionScenarioTest}.
+ * virtual time, in the explorer's {@code LeaveTest}, {@code MapTimingTest} and {@code SessionScenarioTest}.
  */
 class LeavingIT {
     private static final int RESTARTS = Scale.of("restarts", 2, 50);

@@ -220,31 +220,22 @@ class MapReplicationRuntimeIT {
         first.until(() -> first.problems().isEmpty());
     }
 
+    /** What the writer reports meanwhile depends on its own stalls, so the explorer's {@code MapTimingTest} checks that. */
     @Test
-    void reportsEveryTimeoutThatAFrozenMemberCauses() {
+    void aWriteFailsOnlyWhileTheOtherMemberIsFrozen() {
         Member writer = start(options());
         Member frozen = start(options());
         AsyncMap<String, Object> map = writer.map();
         CompletableFuture<Void> thaw = frozen.freeze();
         try {
-            Future<Void> registered =
-                    writer.vertx().eventBus().consumer("a", message -> {}).completion();
-            assertThatThrownBy(() -> map.put("key", "value").await()).isInstanceOf(TimeoutException.class);
-            registered.await();
-
-            assertThat(writer.problems()).contains(Kind.LAGGING_MEMBERS, Kind.UNCONFIRMED_REGISTRATIONS);
-            assertThat(writer.status().laggingMembers()).containsExactly("member-1");
-            assertThat(writer.status().timeouts().get(Operation.WRITE)).isPositive();
-            assertThat(writer.status().timeouts().get(Operation.REGISTRATION)).isPositive();
-            // After a stall of its own, the writer is down until it gives up catching up with the frozen member.
-            writer.until(() -> writer.status().isUp());
-            assertThat(writer.problems()).contains(Kind.LAGGING_MEMBERS, Kind.UNCONFIRMED_REGISTRATIONS);
+            assertThatThrownBy(() -> map.put("key", "first").await()).isInstanceOf(TimeoutException.class);
         } finally {
             thaw.complete(null);
         }
 
         writer.until(() -> writer.problems().isEmpty());
-        assertThat(frozen.map().get("key").await()).isEqualTo("value");
+        map.put("key", "second").await();
+        assertThat(frozen.map().get("key").await()).isEqualTo("second");
     }
 
     @Test
