@@ -24,6 +24,7 @@ module io.gossip.config {
     exports io.gossip.config.internal.text to
             io.gossip.cluster,
             io.gossip.consistent,
+            io.gossip.eventbus,
             io.gossip.messaging,
             io.gossip.transport,
             io.gossip.web;

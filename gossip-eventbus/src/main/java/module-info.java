@@ -9,6 +9,8 @@ module io.gossip.eventbus {
     exports io.gossip.eventbus;
     exports io.gossip.eventbus.resolver;
 
+    exports io.gossip.eventbus.internal.discovery to
+            io.gossip.web;
     exports io.gossip.eventbus.internal.inprocess to
             io.gossip.messaging,
             io.gossip.web;

@@ -5,25 +5,25 @@ import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Zones;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.internal.table.Pause;
 import io.gossip.core.ownership.Rendezvous;
+import io.gossip.eventbus.internal.discovery.Listing;
+import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.discovery.Selection;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.json.SnapshotJsonWriter;
 import io.gossip.eventbus.internal.snapshot.ImmutableSortedMemberTable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> immutable.
  */
 public final class ClusterPicture {
+    static {
+        ProviderIndex.install(ClusterPicture::index);
+    }
+
     private final long sequence;
     private final String clusterId;
     private final NodeIdentity self;
@@ -45,9 +49,7 @@ public final class ClusterPicture {
     private final List<String> requiredKeys;
 
     // Computed lazily. Two threads may race, and compute the same result.
-    private volatile @Nullable Map<String, List<ServiceProvider>> services;
-    private volatile @Nullable Map<String, Rendezvous<ServiceProvider>> ownership;
-    private volatile @Nullable Set<NodeIdentity> paused;
+    private volatile @Nullable ProviderIndex index;
 
     ClusterPicture(
             long sequence,
@@ -229,9 +231,11 @@ public final class ClusterPicture {
      * that require different keys would disagree about which members are live.
      */
     public boolean isReady(MemberPicture member) {
-        return member.isLive()
-                && !member.isOverdue()
-                && requiredKeys.stream().allMatch(key -> member.value(key).isPresent());
+        return member.isLive() && !member.isOverdue() && hasRequiredKeys(member);
+    }
+
+    private boolean hasRequiredKeys(MemberPicture member) {
+        return requiredKeys.stream().allMatch(key -> member.value(key).isPresent());
     }
 
     /** {@return the {@linkplain #isReady ready} members, in identity order; each call scans all members} */
@@ -244,12 +248,7 @@ public final class ClusterPicture {
      * unmodifiable}
      */
     public Map<String, List<ServiceProvider>> services() {
-        Map<String, List<ServiceProvider>> known = services;
-        if (known == null) {
-            known = servicesByType();
-            services = known;
-        }
-        return known;
+        return index().services();
     }
 
     /**
@@ -270,21 +269,17 @@ public final class ClusterPicture {
      * @return the providers in identity order; empty if there are none
      */
     public List<ServiceProvider> providers(String type, long shard) {
-        return providers(type).stream()
-                .filter(provider -> provider.service().shard() == shard)
-                .toList();
+        return index().listed(type, Selection.ALL.shard(shard));
     }
 
     /**
      * Finds the owner of a key among the ready providers of a service, by {@linkplain Rendezvous rendezvous hashing} of their
-     * node IDs.
+     * node IDs. A member with several offers of the service counts once.
      *
      * @return the owner; empty if the service has no ready provider
      */
     public Optional<ServiceProvider> owner(String type, String key) {
-        Rendezvous<ServiceProvider> providers = ownership(type);
-        long keyHash = Rendezvous.hash(key);
-        return providers.size() == 0 ? Optional.empty() : Optional.of(providers.owner(keyHash));
+        return index().owner(type, Selection.ALL, key);
     }
 
     /**
@@ -295,45 +290,26 @@ public final class ClusterPicture {
      * @throws IllegalArgumentException if {@code count} is less than 1
      */
     public List<ServiceProvider> owners(String type, String key, int count) {
-        return ownership(type)
-                .owners(
-                        Rendezvous.hash(key),
-                        count,
-                        provider -> member(provider.member()).flatMap(MemberPicture::zone));
+        return index().owners(type, Selection.ALL, key, count);
     }
 
-    Set<NodeIdentity> paused() {
-        Set<NodeIdentity> known = paused;
+    private ProviderIndex index() {
+        ProviderIndex known = index;
         if (known == null) {
-            known = members.stream()
-                    .filter(MemberPicture::isPaused)
-                    .map(MemberPicture::identity)
-                    .collect(Collectors.toSet());
-            paused = known;
+            known = new ProviderIndex(this, this::eligibleOffers);
+            index = known;
         }
         return known;
     }
 
-    private Rendezvous<ServiceProvider> ownership(String type) {
-        Map<String, Rendezvous<ServiceProvider>> known = ownership;
-        if (known == null) {
-            Map<String, Rendezvous<ServiceProvider>> byType = new HashMap<>();
-            services().forEach((offered, providers) -> byType.put(offered, byNodeId(providers)));
-            known = byType;
-            ownership = known;
-        }
-        Rendezvous<ServiceProvider> providers = known.get(type);
-        return providers == null ? byNodeId(List.of()) : providers;
-    }
-
-    private static Rendezvous<ServiceProvider> byNodeId(List<ServiceProvider> providers) {
-        return Rendezvous.of(providers, provider -> provider.member().nodeId());
+    private List<Listing> eligibleOffers(MemberPicture member) {
+        return hasRequiredKeys(member) ? member.offers() : List.of();
     }
 
     /** {@return the live members that offer no service, in identity order; each call scans all members} */
     public List<MemberPicture> spectators() {
         return members.stream()
-                .filter(member -> member.isLive() && member.service().isEmpty())
+                .filter(member -> member.isLive() && member.offers().isEmpty())
                 .toList();
     }
 
@@ -419,25 +395,12 @@ public final class ClusterPicture {
         MemberPicture before = members.get(at);
         MemberPicture after = before.with(change);
         ClusterPicture next = next(change.sequence(), members.with(at, after));
-        next.paused = paused;
-        Map<String, List<ServiceProvider>> known = services;
+        ProviderIndex known = index;
         if (known != null
-                && isReady(before) == next.isReady(after)
-                && before.service().equals(after.service())) {
-            next.services = known;
-            next.ownership = ownership;
+                && eligibleOffers(before).equals(eligibleOffers(after))
+                && before.value(Zones.KEY).equals(after.value(Zones.KEY))) {
+            next.index = known;
         }
         return next;
-    }
-
-    private Map<String, List<ServiceProvider>> servicesByType() {
-        Map<String, List<ServiceProvider>> byType = new TreeMap<>();
-        for (MemberPicture member : readyMembers()) {
-            member.service()
-                    .ifPresent(service -> byType.computeIfAbsent(service.type(), type -> new ArrayList<>())
-                            .add(new ServiceProvider(member.identity(), service)));
-        }
-        byType.replaceAll((type, providers) -> List.copyOf(providers));
-        return Collections.unmodifiableMap(byType);
     }
 }

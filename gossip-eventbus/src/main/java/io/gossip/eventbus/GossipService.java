@@ -246,6 +246,9 @@ public interface GossipService {
      * of them sees the write: {@code service.set(key, value).compose(written -> service.awaitKnown(written.version(),
      * timeout))}.
      *
+     * <p>While the member's {@link Readiness} waits for a seed node or its first view, this method waits for that too, within the
+     * timeout. If no peer has responded by then, it fails with 503, and the write stays in effect.
+     *
      * @param version the version of a write of the local member, unsigned
      * @param timeout the maximum time to wait, from 1 ms to {@link #MAX_AWAIT_TIMEOUT}
      * @return an empty set as soon as all live members have acknowledged the version, or those that have not when the

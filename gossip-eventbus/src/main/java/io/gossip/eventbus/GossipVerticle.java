@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
+import io.gossip.eventbus.internal.lifecycle.FirstView;
 import io.gossip.eventbus.internal.lifecycle.GossipStartupGateTransport;
 import io.gossip.eventbus.internal.lifecycle.HostlessServiceAddressUpdater;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
@@ -290,7 +293,8 @@ public class GossipVerticle extends VerticleBase {
 
     /**
      * Leaves the cluster gracefully, stops the node and unregisters from the event bus. A node that was started
-     * elsewhere keeps running.
+     * elsewhere keeps running. The member's {@linkplain Offer offers} are withdrawn first, and return with the next member that has the
+     * address prefix.
      *
      * @return a future that completes when the address prefix and the listen address can be reused
      */
@@ -330,7 +334,16 @@ public class GossipVerticle extends VerticleBase {
         }
         Context caller = Vertx.currentContext();
         Promise<Reconfiguration> changed = Promise.promise();
-        context.runOnContext(ignored -> options.change(copy).onComplete(change -> completeOn(changed, change, caller)));
+        context.runOnContext(ignored -> options.change(copy).onComplete(change -> {
+            if (change.succeeded()
+                    && copy.getService() == null
+                    && change.result().applied().contains("service")) {
+                Discovery.of(vertx, new GossipAddresses(options.currentOptions().getAddressPrefix()))
+                        .offers()
+                        .forgetService();
+            }
+            completeOn(changed, change, caller);
+        }));
         return changed.future();
     }
 
@@ -392,8 +405,10 @@ public class GossipVerticle extends VerticleBase {
         HostlessServiceAddressUpdater host = new HostlessServiceAddressUpdater(
                 node.self().gossipAddress(), node.formerConfiguration(), httpStarted != null);
         ReconfigurableMember serving = new ReconfigurableMember(
-                node, ownsNode, types, host, new GossipOptions(options), GossipOptions::differences);
-        LocalGossipService service = new LocalGossipService(vertx, serving, member);
+                vertx, node, ownsNode, types, host, new GossipOptions(options), GossipOptions::differences);
+        Discovery discovery = Discovery.of(vertx, addresses);
+        LocalGossipService service = new LocalGossipService(vertx, serving, member, discovery.offers());
+        feed(discovery, serving, member);
         JsonServiceRequestDispatcher requests = new JsonServiceRequestDispatcher(vertx, service);
         MessageConsumer<Object> consumer = vertx.eventBus().localConsumer(addresses.service(), requests::handle);
         cleanup.push(consumer::unregister);
@@ -443,8 +458,10 @@ public class GossipVerticle extends VerticleBase {
                                             snapshot,
                                             options.getRequiredKeys(),
                                             identity -> now));
+                            serving.firstView().begin(ownsNode);
                         },
                         publisher,
+                        serving.firstView(),
                         member.snapshots()::checkRefills))
                 .compose(observing -> {
                     if (!ownsNode) {
@@ -452,7 +469,24 @@ public class GossipVerticle extends VerticleBase {
                     }
                     return startMeters(node, service);
                 })
-                .onSuccess(measured -> running = serving);
+                .onSuccess(measured -> {
+                    running = serving;
+                    discovery.offers().attach(node);
+                    cleanup.push(() -> discovery.offers().detach(node));
+                    node.termination().onComplete(ended -> discovery.offers().detach(node));
+                });
+    }
+
+    /** Passes the member's snapshots and its first complete view to service discovery. */
+    private void feed(Discovery discovery, ReconfigurableMember serving, LocalMemberRegistryEntry member) {
+        NodeInternals node = NodeInternals.of(serving.node());
+        discovery.memberStarts();
+        member.snapshots().setFirstReader(update -> discovery.update(update, node.members()));
+        serving.firstView().completion().onSuccess(complete -> discovery.viewCompleted());
+        cleanup.push(() -> {
+            serving.firstView().close();
+            return Future.succeededFuture();
+        });
     }
 
     private static void offerDeferredService(ReconfigurableMember serving, String value, GossipOptions options) {
@@ -467,9 +501,20 @@ public class GossipVerticle extends VerticleBase {
 
     /** Observes within the node's protocol step, because the service expects the snapshot to match the node's state. */
     private static Future<Subscription> observeOnNode(
-            GossipNode node, Handler<ClusterSnapshot> first, ClusterChangePublisher publisher, Runnable afterRound) {
-        return node.withState(access -> node.observe(first, publisher::publish).<Subscription>map(events -> {
-                    Subscription rounds = node.observeRounds(duration -> afterRound.run());
+            GossipNode node,
+            Handler<ClusterSnapshot> first,
+            ClusterChangePublisher publisher,
+            FirstView view,
+            Runnable afterRound) {
+        Handler<List<ClusterEvent>> steps = step -> {
+            publisher.publish(step);
+            view.check();
+        };
+        return node.withState(access -> node.observe(first, steps).<Subscription>map(events -> {
+                    Subscription rounds = node.observeRounds(duration -> {
+                        afterRound.run();
+                        view.check();
+                    });
                     Runnable cancelPauses = NodeInternals.of(node).observePauses(publisher::publishPause);
                     return () -> {
                         cancelPauses.run();

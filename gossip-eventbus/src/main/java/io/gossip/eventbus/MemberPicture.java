@@ -11,6 +11,8 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
+import io.gossip.eventbus.internal.discovery.Listing;
+import io.gossip.eventbus.internal.discovery.OfferKey;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.vertx.core.json.JsonObject;
@@ -40,6 +42,8 @@ public final class MemberPicture {
 
     // Parsed lazily. Two threads may race, and compute the same result.
     private @Nullable Parsed parsed;
+
+    private volatile @Nullable List<Listing> offers;
 
     private record Parsed(Optional<ServiceInfo> service) {}
 
@@ -96,6 +100,7 @@ public final class MemberPicture {
         }
         MemberPicture next =
                 new MemberPicture(identity, newState, Instant.now(), heartbeat, maxVersion, lastGcVersion, keys);
+        next.offers = offers;
         next.parsed = parsed;
         return next;
     }
@@ -113,7 +118,11 @@ public final class MemberPicture {
         ImmutableMemberEntryTable newKeys = (change.reset() ? ImmutableMemberEntryTable.EMPTY : keys).with(changes);
         MemberPicture next = new MemberPicture(
                 identity, state, pause, since, heartbeat, change.maxVersion(), change.lastGcVersion(), newKeys);
-        if (!change.reset() && changes.stream().noneMatch(one -> one.key().equals(ServiceInfo.KEY))) {
+        if (!change.reset()
+                && changes.stream()
+                        .noneMatch(one ->
+                                one.key().equals(ServiceInfo.KEY) || one.key().startsWith(OfferKey.PREFIX))) {
+            next.offers = offers;
             next.parsed = parsed;
         }
         return next;
@@ -236,6 +245,15 @@ public final class MemberPicture {
             parsed = known;
         }
         return known.service();
+    }
+
+    List<Listing> offers() {
+        List<Listing> known = offers;
+        if (known == null) {
+            known = Listing.of(this);
+            offers = known;
+        }
+        return known;
     }
 
     /** {@return a summary of the member without its keys} */

@@ -4,7 +4,8 @@ package io.gossip.eventbus;
 /**
  * The result of a node's readiness check. A node becomes ready when a peer has responded, when it has no other seed
  * nodes, or when its {@linkplain GossipOptions#setReadyTimeoutMillis ready timeout} expires. It is not ready while one of
- * its {@linkplain GossipService#problems problems} is down.
+ * its {@linkplain GossipService#problems problems} is down. After a peer's first response, it waits up to 1 s more, until the members
+ * that the peer named are live and have their keys.
  *
  * <p>A node stays ready if it later loses all its peers. Otherwise a network partition would take every member out of
  * service.

@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 
-/** A {@linkplain ClusterPicture#isReady ready} member and the service that it offers. */
+/** A {@linkplain ClusterPicture#isReady ready} member and one service that it offers. */
 public record ServiceProvider(NodeIdentity member, ServiceInfo service) {
     /** {@return the address of the service as {@code host:port}} */
     public String host() {

@@ -1,41 +1,78 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.internal.discovery.Discovery;
+import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.service.InProcessGossipServiceClient;
+import io.gossip.eventbus.internal.view.DefaultClusterView;
 import io.gossip.eventbus.internal.view.ServiceProviderWatcher;
+import io.gossip.transport.internal.environment.Environment;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Service discovery: registers the local member's service, and finds the providers of a service by type and shard. A
- * member offers at most one service, in its key {@value ServiceInfo#KEY}. A member that offers none is called a
- * <i>spectator</i>. A provider disappears when its member fails or leaves, so there is no registration to renew.
+ * Service discovery: offers the local member's services, and finds the providers of a service. A <i>provider</i> is an offer of a
+ * {@linkplain ClusterPicture#isReady ready} member. It disappears when its member fails or leaves, so there is nothing to renew. A
+ * member that offers nothing is called a <i>spectator</i>.
  *
- * <p>Lookups read the view's latest snapshot and send no request. They are eventually consistent, and return only
- * {@linkplain ClusterPicture#isReady ready} members. The local service must have one of the node's
- * {@link ServiceTypes}, but lookups find services of any type.
+ * <p>A member can make several {@linkplain #offer(String, HttpServer, OfferOptions) offers}, under any name. The one service that it can
+ * {@link #register} is another offer, whose name is its type. Lookups read the latest snapshot and send no request. They are
+ * eventually consistent.
  *
- * <p><b>Threads:</b> thread-safe. Handlers run, and the futures of lookups complete, on the view's context.
+ * <p><b>Threads:</b> thread-safe. Handlers run, and the futures of lookups complete, on the view's context. If the registry was created
+ * without a view, that is the caller's context.
  */
 public final class ServiceRegistry {
-    private record Slot(String type, @Nullable Long shard) {}
+    private record Slot(String type, Selection selection) {}
 
-    private final ClusterView view;
+    private final @Nullable ClusterView view;
     private final GossipService service;
-    private final Map<Slot, AtomicInteger> roundRobinCounters = new ConcurrentHashMap<>();
+    private final @Nullable Discovery discovery;
+    private final Selection selection;
 
-    private ServiceRegistry(ClusterView view, GossipService service) {
+    /** Shared with the narrowed registries, which a caller may create for each request. */
+    private final Map<Slot, AtomicInteger> roundRobinCounters;
+
+    private ServiceRegistry(@Nullable ClusterView view, GossipService service) {
         this.view = view;
         this.service = service;
+        discovery = service instanceof InProcessGossipServiceClient client ? client.discovery() : null;
+        selection = Selection.ALL;
+        roundRobinCounters = new ConcurrentHashMap<>();
+    }
+
+    private ServiceRegistry(ServiceRegistry wider, Selection selection) {
+        view = wider.view;
+        service = wider.service;
+        discovery = wider.discovery;
+        this.selection = selection;
+        roundRobinCounters = wider.roundRobinCounters;
+    }
+
+    /**
+     * Creates a registry for the {@link GossipVerticle} of a Vert.x instance. It does not need to be closed. It finds no providers until
+     * that verticle has started, and keeps the last ones when it stops.
+     */
+    public static ServiceRegistry create(Vertx vertx) {
+        return create(vertx, GossipAddresses.DEFAULT_PREFIX);
+    }
+
+    /** Creates a registry like {@link #create(Vertx)}, for the verticle with an address prefix. */
+    public static ServiceRegistry create(Vertx vertx, String addressPrefix) {
+        return new ServiceRegistry(null, GossipService.create(vertx, addressPrefix));
     }
 
     /**
@@ -49,8 +86,62 @@ public final class ServiceRegistry {
         return new ServiceRegistry(view, service);
     }
 
+    /** Offers a server with the default options. See {@link #offer(String, HttpServer, OfferOptions)}. */
+    public Future<Offer> offer(String name, HttpServer server) {
+        return offer(name, server, new OfferOptions());
+    }
+
     /**
-     * Offers a service in place of the current one.
+     * Offers a server for as long as the calling verticle is deployed. When that verticle is undeployed or Vert.x closes, the offer is
+     * withdrawn, the other members confirm that within 5 s, and the server finishes its requests within 10 s. Only then is the
+     * verticle's {@code stop()} called.
+     *
+     * <p>The instances of a deployment share one offer for each name and port. Offering it again replaces its options. If the
+     * {@link GossipVerticle} has not started yet, the call waits up to 30 s for it.
+     *
+     * @param name 1 to 128 characters of {@code A-Z a-z 0-9 _ . -}
+     * @param server a server that the calling verticle has created, and that listens
+     * @return the offer, once the local member lists it or its first check has failed. Fails with {@link IllegalArgumentException} if an
+     *     argument is invalid or the member's offers would exceed 16 KiB, with {@link IllegalStateException} outside a verticle, and
+     *     with code 503 if no member runs
+     */
+    public Future<Offer> offer(String name, HttpServer server, OfferOptions options) {
+        return discovery().offers().offer(name, server.actualPort(), server, options);
+    }
+
+    /** Offers a port with the default options. See {@link #offer(String, int, OfferOptions)}. */
+    public Future<Offer> offer(String name, int port) {
+        return offer(name, port, new OfferOptions());
+    }
+
+    /**
+     * Offers a port like {@link #offer(String, HttpServer, OfferOptions)}, but shuts no server down. An offer that is made outside a
+     * verticle lasts until Vert.x closes.
+     *
+     * @param port 1 to 65,535
+     */
+    public Future<Offer> offer(String name, int port, OfferOptions options) {
+        return discovery().offers().offer(name, port, null, options);
+    }
+
+    /** {@return a registry that finds only those of this registry's providers that have a metadata entry} Offers are not affected. */
+    public ServiceRegistry where(String key, String value) {
+        return new ServiceRegistry(this, selection.where(key, value));
+    }
+
+    /** {@return a registry that finds only those of this registry's providers that serve a shard} Offers are not affected. */
+    public ServiceRegistry shard(long shard) {
+        return new ServiceRegistry(this, selection.shard(shard));
+    }
+
+    /** {@return the current metadata of a provider, sorted by key and unmodifiable; empty if its offer has ended} */
+    public Map<String, String> metadata(ServiceProvider provider) {
+        return index().metadata(provider);
+    }
+
+    /**
+     * Sets the member's key {@value ServiceInfo#KEY}, in place of the service that it holds. If an {@link Offer} has the same name and
+     * address, the two are one provider with the options of that offer, and the key is withdrawn and restored with it.
      *
      * @param type one of the node's {@link ServiceTypes}
      * @param shard 0 or greater; 0 for a type that is not sharded
@@ -63,7 +154,7 @@ public final class ServiceRegistry {
     }
 
     /**
-     * Stops offering a service.
+     * Stops offering the {@linkplain #register registered} service. Other offers stay.
      *
      * @return the result of the write, whose outcome is {@code ABSENT} if no service was offered
      */
@@ -77,7 +168,7 @@ public final class ServiceRegistry {
      * @return the providers in identity order; empty if there are none
      */
     public List<ServiceProvider> providers(String type) {
-        return view.current().providers(type);
+        return index().listed(type, selection);
     }
 
     /**
@@ -86,7 +177,7 @@ public final class ServiceRegistry {
      * @return the providers in identity order; empty if there are none
      */
     public List<ServiceProvider> providers(String type, long shard) {
-        return view.current().providers(type, shard);
+        return index().listed(type, selection.shard(shard));
     }
 
     /**
@@ -96,14 +187,7 @@ public final class ServiceRegistry {
      * @return the providers that are not paused, in the given order; all of them if all are paused
      */
     public List<ServiceProvider> preferred(List<ServiceProvider> providers) {
-        Set<NodeIdentity> paused = view.current().paused();
-        if (paused.isEmpty()) {
-            return providers;
-        }
-        List<ServiceProvider> running = providers.stream()
-                .filter(provider -> !paused.contains(provider.member()))
-                .toList();
-        return running.isEmpty() ? providers : running;
+        return index().preferred(providers);
     }
 
     /**
@@ -112,7 +196,7 @@ public final class ServiceRegistry {
      * @return the next provider, or empty if there are none
      */
     public Optional<ServiceProvider> next(String type) {
-        return next(new Slot(type, null));
+        return next(new Slot(type, selection));
     }
 
     /**
@@ -121,7 +205,7 @@ public final class ServiceRegistry {
      * @return the next provider, or empty if there are none
      */
     public Optional<ServiceProvider> next(String type, long shard) {
-        return next(new Slot(type, shard));
+        return next(new Slot(type, selection.shard(shard)));
     }
 
     /**
@@ -132,7 +216,7 @@ public final class ServiceRegistry {
      * @return the owner; empty if the service has no ready provider
      */
     public Optional<ServiceProvider> owner(String type, String key) {
-        return view.current().owner(type, key);
+        return index().owner(type, selection, key);
     }
 
     /**
@@ -144,22 +228,25 @@ public final class ServiceRegistry {
      * @throws IllegalArgumentException if {@code count} is less than 1
      */
     public List<ServiceProvider> owners(String type, String key, int count) {
-        return view.current().owners(type, key, count);
+        return index().owners(type, selection, key, count);
     }
 
     /** {@return the live members that offer no service, in identity order} */
     public List<MemberPicture> spectators() {
-        return view.current().spectators();
+        ClusterPicture picture = view == null ? discovery().picture() : view.current();
+        return picture == null ? List.of() : picture.spectators();
     }
 
     /**
-     * Adds a handler that receives the current providers of a service type, and then every change to them.
+     * Adds a handler that receives the current providers of a service type, and then every change to them or their metadata.
      *
      * @param handler runs on the view's context, and receives all providers in identity order
      * @return a registration that removes the handler when it is closed
      */
     public Registration onProviders(String type, Handler<? super List<ServiceProvider>> handler) {
-        return ServiceProviderWatcher.start(view, type, handler);
+        return view == null
+                ? ServiceProviderWatcher.start(follow(), type, selection, handler)
+                : ServiceProviderWatcher.start(view, type, selection, handler);
     }
 
     /**
@@ -170,13 +257,34 @@ public final class ServiceRegistry {
      * @return all providers at that time; fails like {@link ClusterView#await}
      */
     public Future<List<ServiceProvider>> awaitProviders(String type, int minCount, Duration timeout) {
-        return view.await(picture -> picture.providers(type).size() >= minCount, timeout)
-                .map(picture -> picture.providers(type));
+        Function<ClusterPicture, List<ServiceProvider>> found =
+                picture -> ProviderIndex.of(picture).listed(type, selection);
+        Predicate<ClusterPicture> suffices = picture -> found.apply(picture).size() >= minCount;
+        return (view == null
+                        ? DefaultClusterView.awaitOnce(
+                                discovery().vertx(), discovery().addresses(), suffices, timeout)
+                        : view.await(suffices, timeout))
+                .map(found);
+    }
+
+    private Future<ClusterView> follow() {
+        return ClusterView.follow(discovery().vertx(), discovery().addresses().prefix());
+    }
+
+    private Discovery discovery() {
+        if (discovery == null) {
+            throw new IllegalStateException(
+                    "This registry has a GossipService of your own, so it cannot reach the local member. Use ServiceRegistry.create(vertx)");
+        }
+        return discovery;
+    }
+
+    private ProviderIndex index() {
+        return view == null ? discovery().index() : ProviderIndex.of(view.current());
     }
 
     private List<ServiceProvider> providers(Slot slot) {
-        Long shard = slot.shard();
-        return shard == null ? providers(slot.type()) : providers(slot.type(), shard);
+        return index().listed(slot.type(), slot.selection());
     }
 
     private Optional<ServiceProvider> next(Slot slot) {
@@ -184,12 +292,19 @@ public final class ServiceRegistry {
         if (providers.isEmpty()) {
             return Optional.empty();
         }
-        // A member provides one type and one shard, so at least half of that many slots have lost their providers.
-        if (roundRobinCounters.size() > 4 * view.current().members().size()) {
-            roundRobinCounters.keySet().removeIf(known -> providers(known).isEmpty());
+        AtomicInteger counter = roundRobinCounters.get(slot);
+        if (counter == null) {
+            if (roundRobinCounters.size() > 4 * index().size()) {
+                roundRobinCounters.keySet().removeIf(known -> providers(known).isEmpty());
+            }
+            counter = roundRobinCounters.computeIfAbsent(slot, first -> new AtomicInteger(randomStart()));
         }
-        AtomicInteger counter = roundRobinCounters.computeIfAbsent(
-                slot, first -> new AtomicInteger(ThreadLocalRandom.current().nextInt()));
         return Optional.of(providers.get(Math.floorMod(counter.getAndIncrement(), providers.size())));
+    }
+
+    private int randomStart() {
+        return discovery == null
+                ? ThreadLocalRandom.current().nextInt()
+                : (int) Environment.of(discovery.vertx()).newRandomSeed();
     }
 }

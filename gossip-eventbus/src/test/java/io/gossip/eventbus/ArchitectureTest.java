@@ -29,7 +29,16 @@ class ArchitectureTest {
 
     /** The internal packages. Each may use only those before it. */
     private static final List<String> LAYERS = Stream.of(
-                    "vertx", "json", "snapshot", "inprocess", "publication", "metrics", "lifecycle", "service", "view")
+                    "vertx",
+                    "json",
+                    "snapshot",
+                    "inprocess",
+                    "publication",
+                    "metrics",
+                    "lifecycle",
+                    "discovery",
+                    "service",
+                    "view")
             .map(name -> INTERNAL + name)
             .toList();
 

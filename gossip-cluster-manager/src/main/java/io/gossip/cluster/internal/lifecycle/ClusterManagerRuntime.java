@@ -38,6 +38,7 @@ import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.CloseSteps;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
+import io.gossip.transport.internal.vertx.RequestDrain;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
@@ -112,7 +113,7 @@ public final class ClusterManagerRuntime {
     private boolean isClosing;
     private long voteMillis;
     /** Kept in a field, because Vert.x holds only weak references to its close hooks. */
-    private final Closeable closeHook = closed -> drain().onComplete(drained -> closed.succeed());
+    private final Closeable closeHook = closed -> drainAfterRequests().onComplete(drained -> closed.succeed());
 
     private ClusterManagerRuntime(
             Vertx vertx, DedicatedEventLoop loop, GossipNode node, EventBusMemberAndConsumerRegistry members) {
@@ -409,6 +410,11 @@ public final class ClusterManagerRuntime {
     /** Starts an asynchronous task on the context of the node. The result completes on the caller's context. */
     private <T extends @Nullable Object> Future<T> runOnNode(Function<ClusterAccess, Future<T>> task) {
         return node.withState(task).compose(started -> started);
+    }
+
+    /** The announcement of a close starts the time limits of the handover, which the requests of offered services must not use up. */
+    private Future<Void> drainAfterRequests() {
+        return RequestDrain.of(vertx).await().transform(ended -> drain());
     }
 
     // Vert.x removes a consumer before it notifies the manager, so messages in flight would be lost. This runs earlier.

@@ -36,6 +36,7 @@ public final class InProcessSnapshotPublisher {
     private volatile @Nullable SnapshotUpdate current;
     private volatile Predicate<NodeIdentity> isRefilling = member -> false;
     private volatile UnaryOperator<ClusterPicture> markPauses = UnaryOperator.identity();
+    private volatile Consumer<SnapshotUpdate> firstReader = update -> {};
 
     InProcessSnapshotPublisher(Vertx vertx, GossipAddresses addresses) {
         readers = readers(vertx, addresses);
@@ -61,6 +62,11 @@ public final class InProcessSnapshotPublisher {
     /** Sets the function that adds the current pauses to a snapshot. Call this before the first snapshot. */
     public void setPauseMarker(UnaryOperator<ClusterPicture> marker) {
         markPauses = marker;
+    }
+
+    /** Sets a reader that gets each snapshot before anyone else can see it. Call this before the first snapshot. */
+    public void setFirstReader(Consumer<SnapshotUpdate> reader) {
+        firstReader = reader;
     }
 
     /** Replaces the snapshot with one that does not follow from the previous one, and notifies readers. */
@@ -102,6 +108,7 @@ public final class InProcessSnapshotPublisher {
     private void notifyReaders(
             ClusterPicture next, @Nullable ClusterPublication publication, Set<NodeIdentity> refilling) {
         SnapshotUpdate update = new SnapshotUpdate(this, next, publication, refilling);
+        firstReader.accept(update);
         current = update;
         readers.forEach(reader -> reader.accept(update));
     }

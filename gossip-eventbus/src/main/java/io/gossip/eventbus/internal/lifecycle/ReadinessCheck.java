@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a node is ready to receive traffic: when {@link Health} allows it, and the wait for a first peer is over.
+ * Decides whether a node is ready to receive traffic: when {@link Health} allows it, and the wait for a first peer and
+ * its {@link FirstView} is over.
  *
  * <p>A seed that is the node's own IP address does not make it wait for a peer. A host name does, even if it resolves
  * only to this node: a name usually stands for several members, and after a full restart DNS may list only this node
@@ -32,7 +33,7 @@ public final class ReadinessCheck {
      *
      * @param otherSeedNodes the seeds at which a peer is expected; empty if the node need not wait
      * @param timeoutMillis the maximum time to wait for a peer, or 0 for no limit
-     * @param startNanos the time at which the node started, from {@link System#nanoTime()}
+     * @param startNanos the time at which the node started, on the monotonic clock
      */
     public ReadinessCheck(List<String> otherSeedNodes, long timeoutMillis, long startNanos) {
         this.otherSeedNodes = List.copyOf(otherSeedNodes);
@@ -55,24 +56,32 @@ public final class ReadinessCheck {
     }
 
     /** {@return the readiness, whose reason lists the problems} */
-    public Readiness evaluate(EngineStats stats, List<Problem> problems, long nowNanos) {
+    public Readiness evaluate(EngineStats stats, FirstView view, List<Problem> problems, long nowNanos) {
         if (!Health.isReady(problems)) {
             return notReady(Health.describe(problems));
         }
-        Readiness contact = firstContact(stats, nowNanos);
+        Readiness contact = firstContact(stats, view, nowNanos);
         return problems.isEmpty()
                 ? contact
                 : new Readiness(contact.ready(), contact.reason() + "; " + Health.describe(problems));
     }
 
-    private Readiness firstContact(EngineStats stats, long nowNanos) {
+    /** {@return whether the node need not wait for a peer, or no longer} */
+    boolean isReadyAlone(long nowNanos) {
+        return otherSeedNodes.isEmpty()
+                || (timeoutMillis > 0 && nowNanos - startNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+    }
+
+    Readiness firstContact(EngineStats stats, FirstView view, long nowNanos) {
         if (stats.answered()) {
-            return ready("a peer has answered");
+            return !isReadyAlone(nowNanos) && view.delaysReadiness()
+                    ? notReady("a peer has answered, and this member waits up to 1 s for the members that it named")
+                    : ready("a peer has answered");
         }
         if (otherSeedNodes.isEmpty()) {
             return ready("no other seed node is configured");
         }
-        if (timeoutMillis > 0 && nowNanos - startNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+        if (isReadyAlone(nowNanos)) {
             // 0 means no limit, so 1 ms is the way to ask for no wait. The admin server does that.
             return ready(
                     timeoutMillis == 1

@@ -13,10 +13,12 @@ import io.gossip.eventbus.ServiceTypes;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.Reconfiguration;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.option.Option;
 import io.gossip.transport.store.NotStoredException;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,12 +42,15 @@ public final class ReconfigurableMember {
     private final ServiceTypes types;
     private final HostlessServiceAddressUpdater host;
     private final BiFunction<GossipOptions, GossipOptions, List<Option<?>>> differences;
-    private final long startNanos = System.nanoTime();
+    private final Environment environment;
+    private final long startNanos;
+    private final FirstView firstView;
     private volatile GossipOptions currentOptions; // replaced, never mutated
     private Future<?> pending = Future.succeededFuture();
 
     /** Creates the member. {@code ownsNode} is false if the node was started outside the verticle. */
     public ReconfigurableMember(
+            Vertx vertx,
             GossipNode node,
             boolean ownsNode,
             ServiceTypes types,
@@ -58,6 +63,9 @@ public final class ReconfigurableMember {
         this.host = host;
         this.differences = differences;
         this.currentOptions = options;
+        environment = Environment.of(vertx);
+        startNanos = environment.nanoTime();
+        firstView = new FirstView(vertx, node, () -> readinessCheck().isReadyAlone(environment.nanoTime()));
     }
 
     public GossipNode node() {
@@ -76,9 +84,25 @@ public final class ReconfigurableMember {
         return host;
     }
 
+    public FirstView firstView() {
+        return firstView;
+    }
+
+    /** Call it on the node's context. */
     public Readiness readiness(EngineStats stats) {
-        return ReadinessCheck.of(node, currentOptions.getReadyTimeoutMillis(), startNanos)
-                .evaluate(stats, Health.problems(node), System.nanoTime());
+        return readinessCheck().evaluate(stats, firstView, Health.problems(node), environment.nanoTime());
+    }
+
+    /** {@return whether the readiness waits for a first peer or its view} Call it on the node's context. */
+    public boolean isJoining(ClusterAccess access) {
+        return !firstView.completion().isComplete()
+                && !readinessCheck()
+                        .firstContact(access.stats(), firstView, environment.nanoTime())
+                        .ready();
+    }
+
+    private ReadinessCheck readinessCheck() {
+        return ReadinessCheck.of(node, currentOptions.getReadyTimeoutMillis(), startNanos);
     }
 
     public GossipOptions currentOptions() {

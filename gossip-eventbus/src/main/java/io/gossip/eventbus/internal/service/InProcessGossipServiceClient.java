@@ -15,6 +15,7 @@ import io.gossip.eventbus.MemberList;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
+import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
@@ -63,6 +64,11 @@ public final class InProcessGossipServiceClient implements GossipService {
 
     public static GossipService create(Vertx vertx, GossipAddresses addresses, WriteCondition condition) {
         return new InProcessGossipServiceClient(vertx, addresses, condition);
+    }
+
+    /** {@return the service discovery of the member that this client calls} */
+    public Discovery discovery() {
+        return Discovery.of(vertx, addresses);
     }
 
     @Override

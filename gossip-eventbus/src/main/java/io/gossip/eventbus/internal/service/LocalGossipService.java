@@ -15,6 +15,7 @@ import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.VersionedValue;
 import io.gossip.eventbus.BusPicture;
@@ -29,6 +30,7 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.eventbus.WriteReply;
+import io.gossip.eventbus.internal.discovery.Offers;
 import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.lifecycle.NoNodeException;
@@ -51,8 +53,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,19 +68,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalGossipService implements GossipService {
     private static final Duration MIN_AWAIT_TIMEOUT = Duration.ofMillis(1);
+    private static final long JOIN_POLL_MILLIS = 25;
 
     private final Vertx vertx;
+    private final Offers offers;
     private final ReconfigurableMember running;
     private final GossipNode node;
     private final LocalMemberRegistryEntry local;
     private final WriteCondition condition;
 
-    public LocalGossipService(Vertx vertx, ReconfigurableMember running, LocalMemberRegistryEntry local) {
-        this(vertx, running, local, WriteCondition.NONE);
+    public LocalGossipService(
+            Vertx vertx, ReconfigurableMember running, LocalMemberRegistryEntry local, Offers offers) {
+        this(vertx, running, local, offers, WriteCondition.NONE);
     }
 
     private LocalGossipService(
-            Vertx vertx, ReconfigurableMember running, LocalMemberRegistryEntry local, WriteCondition condition) {
+            Vertx vertx,
+            ReconfigurableMember running,
+            LocalMemberRegistryEntry local,
+            Offers offers,
+            WriteCondition condition) {
+        this.offers = offers;
         this.vertx = vertx;
         this.running = running;
         this.node = running.node();
@@ -86,7 +98,7 @@ public final class LocalGossipService implements GossipService {
 
     @Override
     public GossipService onlyIf(WriteCondition newCondition) {
-        return new LocalGossipService(vertx, running, local, newCondition);
+        return new LocalGossipService(vertx, running, local, offers, newCondition);
     }
 
     @Override
@@ -278,16 +290,49 @@ public final class LocalGossipService implements GossipService {
                                 + " has not been written yet, the latest is " + Long.toUnsignedString(latest)
                                 + "; pass the version from the reply to a write on this member");
                     }
-                    return version;
+                    return running.isJoining(access);
                 })
-                .compose(written -> node.awaitKnown(written, Set.of(), timeout))
+                .compose(isJoining -> isJoining
+                        ? awaitKnownAfterJoin(version, Environment.of(vertx).nanoTime() + timeout.toNanos())
+                        : node.awaitKnown(version, Set.of(), timeout))
                 .recover(LocalGossipService::failed);
+    }
+
+    /** A member that is joining has nobody to wait for yet, which must not count as a confirmation. */
+    private Future<Set<NodeIdentity>> awaitKnownAfterJoin(long version, long deadlineNanos) {
+        return call(running::isJoining).compose(isJoining -> {
+            long leftMillis = TimeUnit.NANOSECONDS.toMillis(
+                    deadlineNanos - Environment.of(vertx).nanoTime());
+            if (!isJoining) {
+                return node.awaitKnown(version, Set.of(), Duration.ofMillis(Math.max(1, leftMillis)));
+            }
+            return leftMillis <= 0
+                    ? call(access -> unasked())
+                    : vertx.timer(Math.min(leftMillis, JOIN_POLL_MILLIS))
+                            .compose(later -> awaitKnownAfterJoin(version, deadlineNanos));
+        });
+    }
+
+    private Set<NodeIdentity> unasked() {
+        Set<NodeIdentity> named = NodeInternals.of(node)
+                .members()
+                .others(true)
+                .filter(member -> member.isLiveOrJoining() && !member.isProbablyGone())
+                .map(Member::identity)
+                .collect(Collectors.toUnmodifiableSet());
+        if (named.isEmpty()) {
+            throw ReplyExceptionFactory.unavailable(
+                    "no other member has confirmed the write, because this member has not joined the cluster"
+                            + " yet. The write is in effect here, and spreads after the join. Check the seed nodes, or set ready-timeout to run alone");
+        }
+        return named;
     }
 
     @Override
     public Future<WriteReply> withdrawService() {
         return write(ServiceInfo.KEY, "", access -> {
             running.host().setExplicit(false);
+            offers.forgetService();
             return access.delete(ServiceInfo.KEY);
         });
     }

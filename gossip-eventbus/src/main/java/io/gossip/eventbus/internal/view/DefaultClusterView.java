@@ -23,6 +23,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,8 @@ public final class DefaultClusterView implements ClusterView {
         members = new HandlerList<>(invoker);
         keys = new HandlerList<>(invoker);
         changes = new HandlerList<>(invoker);
-        conditions = new PendingAwaitTracker(vertx, this::current);
+        conditions =
+                new PendingAwaitTracker(vertx, () -> Optional.ofNullable(latest).map(SnapshotUpdate::picture));
     }
 
     /** Creates a view on the current context. The future completes with the first snapshot. */
@@ -79,6 +81,16 @@ public final class DefaultClusterView implements ClusterView {
         DefaultClusterView view = new DefaultClusterView(vertx, context, addresses);
         context.runOnContext(nothing -> view.start());
         return on(context, view.first.future());
+    }
+
+    /** Waits like {@link #await} on a view of its own. The timeout includes the wait for the member. */
+    public static Future<ClusterPicture> awaitOnce(
+            Vertx vertx, GossipAddresses addresses, Predicate<ClusterPicture> condition, Duration timeout) {
+        DefaultClusterView view = new DefaultClusterView(vertx, vertx.getOrCreateContext(), addresses);
+        Future<ClusterPicture> met = view.await(condition, timeout);
+        view.first.future().onSuccess(started -> view.conditions.check(view.current()));
+        view.context.runOnContext(nothing -> view.start());
+        return met.andThen(done -> view.close());
     }
 
     // Binds a future to a context. Without one, Vert.x swallows the exceptions that listeners throw.

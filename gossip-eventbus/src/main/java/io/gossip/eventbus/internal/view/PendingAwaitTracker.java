@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -19,11 +20,11 @@ final class PendingAwaitTracker {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500); // does not overflow in milliseconds
 
     private final Vertx vertx;
-    private final Supplier<ClusterPicture> current;
+    private final Supplier<Optional<ClusterPicture>> current;
     private final List<Waiter> waiters = new ArrayList<>();
     private boolean closed;
 
-    PendingAwaitTracker(Vertx vertx, Supplier<ClusterPicture> current) {
+    PendingAwaitTracker(Vertx vertx, Supplier<Optional<ClusterPicture>> current) {
         this.vertx = vertx;
         this.current = current;
     }
@@ -37,7 +38,7 @@ final class PendingAwaitTracker {
             waiters.add(waiter);
             long millis = (timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT).toMillis();
             waiter.timer = TimerHandleFactory.setTimer(vertx, millis, () -> timeOut(waiter, millis));
-            check(waiter, current.get());
+            current.get().ifPresent(picture -> check(waiter, picture));
         }
     }
 
@@ -69,7 +70,9 @@ final class PendingAwaitTracker {
                 waiter,
                 Future.failedFuture(new TimeoutException("the condition did not hold within " + millis
                         + " ms; check that the expected members and keys exist, or wait longer; last seen: "
-                        + SnapshotSummaryFormatter.brief(current.get()))));
+                        + current.get()
+                                .map(SnapshotSummaryFormatter::brief)
+                                .orElse("nothing, because no GossipVerticle has started"))));
     }
 
     private void settle(Waiter waiter, Future<ClusterPicture> result) {

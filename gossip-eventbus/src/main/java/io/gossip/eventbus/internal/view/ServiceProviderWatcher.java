@@ -5,6 +5,10 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.Registration;
 import io.gossip.eventbus.ServiceProvider;
+import io.gossip.eventbus.internal.discovery.Listing;
+import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.discovery.Selection;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.time.Duration;
 import java.util.List;
@@ -13,18 +17,21 @@ import org.jspecify.annotations.Nullable;
 /** Passes the providers of a service type to one handler, initially and whenever they change. */
 public final class ServiceProviderWatcher {
     private final String type;
+    private final Selection selection;
     private final Handler<? super List<ServiceProvider>> handler;
-    private @Nullable List<ServiceProvider> lastReported; // confined to the view's context
+    private @Nullable List<Listing> lastReported; // confined to the view's context
     private volatile boolean open = true;
 
-    private ServiceProviderWatcher(String type, Handler<? super List<ServiceProvider>> handler) {
+    private ServiceProviderWatcher(String type, Selection selection, Handler<? super List<ServiceProvider>> handler) {
         this.type = type;
+        this.selection = selection;
         this.handler = handler;
     }
 
     /** Starts watching. The handler runs on the view's context. */
-    public static Registration start(ClusterView view, String type, Handler<? super List<ServiceProvider>> handler) {
-        ServiceProviderWatcher watch = new ServiceProviderWatcher(type, handler);
+    public static Registration start(
+            ClusterView view, String type, Selection selection, Handler<? super List<ServiceProvider>> handler) {
+        ServiceProviderWatcher watch = new ServiceProviderWatcher(type, selection, handler);
         Registration registration = view.onChange(watch::check);
         view.await(picture -> true, Duration.ZERO).onSuccess(watch::check); // the initial call, on the view's context
         return () -> {
@@ -33,11 +40,29 @@ public final class ServiceProviderWatcher {
         };
     }
 
+    /** Starts watching on a view that the registration owns. */
+    public static Registration start(
+            Future<ClusterView> own, String type, Selection selection, Handler<? super List<ServiceProvider>> handler) {
+        ServiceProviderWatcher watch = new ServiceProviderWatcher(type, selection, handler);
+        own.onSuccess(view -> {
+            view.onChange(watch::check);
+            watch.check(view.current());
+        });
+        return () -> {
+            watch.open = false;
+            if (own.succeeded()) { // the context of the future may have ended
+                own.result().close();
+            } else if (!own.isComplete()) {
+                own.onSuccess(ClusterView::close);
+            }
+        };
+    }
+
     private void check(ClusterPicture picture) {
-        List<ServiceProvider> current = picture.providers(type);
+        List<Listing> current = ProviderIndex.of(picture).listings(type, selection);
         if (open && !current.equals(lastReported)) {
             lastReported = current;
-            handler.handle(current);
+            handler.handle(current.stream().map(Listing::provider).toList());
         }
     }
 }

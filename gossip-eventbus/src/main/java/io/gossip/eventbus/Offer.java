@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus;
+
+import io.vertx.core.Future;
+
+/**
+ * A service that the local member offers through {@link ServiceRegistry#offer(String, io.vertx.core.http.HttpServer)}. It ends with
+ * its verticle, so most applications need not keep it. Do not implement this interface, which may gain methods.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public interface Offer {
+    /** {@return the name, shard and address with which the offer was made} */
+    ServiceInfo service();
+
+    /**
+     * Ends the offer for all instances of its verticle. The server keeps running, and is no longer drained for this offer. This method
+     * is idempotent.
+     *
+     * @return completes on the caller's context, 250 ms after the other members have confirmed the withdrawal. It fails with a
+     *     {@link java.util.concurrent.TimeoutException} that names those that have not within 5 s. The offer has then ended too
+     */
+    Future<Void> withdraw();
+}

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus;
+
+import io.vertx.core.Future;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of an {@link Offer}. They are validated and copied when the offer is made.
+ *
+ * <p><b>Threads:</b> not thread-safe.
+ */
+public final class OfferOptions {
+    private final Map<String, String> metadata = new TreeMap<>();
+    private @Nullable String host;
+    private @Nullable Long shard;
+    private boolean tls;
+    private @Nullable Supplier<? extends Future<?>> check;
+
+    /** Creates the options of an offer at the member's advertised host, without metadata, shard, TLS or check. */
+    public OfferOptions() {}
+
+    /** {@return the metadata, sorted by key; unmodifiable} */
+    public Map<String, String> getMetadata() {
+        return Collections.unmodifiableMap(metadata);
+    }
+
+    /**
+     * Adds an entry by which callers can {@linkplain ServiceRegistry#where select} the offer.
+     *
+     * @param key 1 to 128 characters of {@code A-Z a-z 0-9 _ . -}
+     * @param value any text; not null
+     */
+    public OfferOptions putMetadata(String key, String value) {
+        metadata.put(Objects.requireNonNull(key, "key"), Objects.requireNonNull(value, "value"));
+        return this;
+    }
+
+    /** {@return the host that callers connect to; null for the member's advertised host} */
+    public @Nullable String getHost() {
+        return host;
+    }
+
+    /**
+     * Sets the host that callers connect to.
+     *
+     * @param value a name or an IP address without a port, and no wildcard; null for the member's advertised host
+     */
+    public OfferOptions setHost(@Nullable String value) {
+        host = value;
+        return this;
+    }
+
+    /** {@return the shard; null if the service is not sharded, which lookups treat as shard 0} */
+    public @Nullable Long getShard() {
+        return shard;
+    }
+
+    /**
+     * Sets the shard that the offer serves.
+     *
+     * @param value 0 or greater
+     */
+    public OfferOptions setShard(long value) {
+        shard = value;
+        return this;
+    }
+
+    /** {@return whether the offer is marked as TLS} */
+    public boolean isTls() {
+        return tls;
+    }
+
+    /** Marks the offer as TLS in listings. This configures neither the server nor a client. */
+    public OfferOptions setTls(boolean value) {
+        tls = value;
+        return this;
+    }
+
+    /** {@return the health check; null if there is none} */
+    public @Nullable Supplier<? extends Future<?>> getCheck() {
+        return check;
+    }
+
+    /**
+     * Sets a health check, which runs every second on the context that makes the offer. It fails if it throws, or if its future fails
+     * or takes over 2 s. The service is listed from a success until two consecutive failures.
+     *
+     * @param value starts one check, and must not block an event loop; null for no check
+     */
+    public OfferOptions setCheck(@Nullable Supplier<? extends Future<?>> value) {
+        check = value;
+        return this;
+    }
+}

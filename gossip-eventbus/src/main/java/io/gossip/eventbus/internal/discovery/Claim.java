@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.discovery;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One owner's part in an offer. Several claims can have the same key, which then shows the latest one that is listed.
+ *
+ * <p><b>Threads:</b> confined to the context of the offers.
+ */
+final class Claim {
+    /** What a claim lives as long as: a deployment with all its instances, the Vert.x instance, or a lease. */
+    static final class Owner {
+        boolean hasEnded;
+    }
+
+    final Offers member;
+    final Owner owner;
+    final List<HttpServer> servers = new ArrayList<>();
+    OfferKey offer;
+
+    @Nullable
+    OfferCheck check;
+
+    TimerHandle expiry = TimerHandle.NONE;
+
+    /** Whether a failed write has been logged, and none has succeeded since. */
+    boolean isRefused;
+
+    /** The latest run of the first three steps. A claim that ends while its member stops shares it. */
+    Future<Set<NodeIdentity>> unlisted = Future.succeededFuture(Set.of());
+
+    /** Null while the claim is active. It completes when no more requests are expected, with the members that did not confirm. */
+    volatile @Nullable Future<Set<NodeIdentity>> withdrawn;
+
+    Claim(Offers member, Owner owner, OfferKey offer) {
+        this.member = member;
+        this.owner = owner;
+        this.offer = offer;
+    }
+
+    boolean isActive() {
+        return withdrawn == null;
+    }
+
+    boolean isListed() {
+        return isActive() && (check == null || check.passes());
+    }
+
+    /** The admin server has an address prefix of its own, but shares the node of the application. */
+    boolean isAt(GossipNode node) {
+        return node.equals(member.node());
+    }
+
+    boolean hasKeyOf(OfferKey other) {
+        return offer.port() == other.port() && offer.name().equals(other.name());
+    }
+
+    void stopTimers() {
+        expiry.cancel();
+        if (check != null) {
+            check.stop();
+        }
+    }
+}

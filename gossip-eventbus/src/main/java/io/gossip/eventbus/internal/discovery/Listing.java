@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.discovery;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.EntryStatus;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.ServiceProvider;
+import io.gossip.transport.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One offer as it stands in a member's keys, whatever the state of that member.
+ *
+ * @param address the address to connect to; null if the key {@code service} holds none
+ */
+public record Listing(ServiceProvider provider, @Nullable HostPort address, boolean tls, Map<String, String> metadata) {
+    /** Reads a member's offers, and skips malformed ones. The key {@code service} is one of them, unless another duplicates it. */
+    public static List<Listing> of(MemberPicture member) {
+        List<Listing> all = new ArrayList<>();
+        for (KeyMutation entry : member.entries(OfferKey.PREFIX)) {
+            if (entry.status() != EntryStatus.TOMBSTONE) {
+                OfferKey.read(member.identity(), entry.key(), entry.value()).ifPresent(all::add);
+            }
+        }
+        member.service()
+                .map(service -> ofServiceKey(member.identity(), service))
+                .filter(listing -> all.stream().noneMatch(listing::duplicates))
+                .ifPresent(listing -> all.add(0, listing));
+        return List.copyOf(all);
+    }
+
+    static Listing ofServiceKey(NodeIdentity member, ServiceInfo service) {
+        return new Listing(new ServiceProvider(member, service), usable(member, service.host()), false, Map.of());
+    }
+
+    private static @Nullable HostPort usable(NodeIdentity member, String text) {
+        try {
+            HostPort address = HostPort.parse("host", text);
+            if (address.port() == 0) {
+                return null;
+            }
+            return OfferKey.isWildcard(address)
+                    ? new HostPort(member.gossipAddress().host(), address.port())
+                    : address;
+        } catch (IllegalArgumentException noAddress) {
+            return null;
+        }
+    }
+
+    String name() {
+        return provider.service().type();
+    }
+
+    boolean duplicates(Listing other) {
+        return name().equals(other.name()) && Objects.equals(address, other.address);
+    }
+
+    Stream<Provider> callable(boolean paused) {
+        return address == null ? Stream.empty() : Stream.of(new Provider(provider, address, tls, metadata, paused));
+    }
+}

@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.discovery;
+
+import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.identity.Utf8;
+import io.gossip.eventbus.OfferOptions;
+import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.ServiceProvider;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.transport.HostPort;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A valid offer, and its form as the key {@code gossip:service/NAME/PORT}. The value is the JSON of {@link ServiceInfo}, with the
+ * optional fields {@code tls} and {@code metadata}. The offers of other members must pass the same rules as local ones.
+ *
+ * @param host null for the member's advertised host
+ * @param shard null if the service is not sharded
+ */
+public record OfferKey(
+        String name,
+        int port,
+        @Nullable String host,
+        @Nullable Long shard,
+        boolean tls,
+        Map<String, String> metadata) {
+    public static final String PREFIX = ReservedKeys.PREFIX + "service/";
+
+    /** The limit of all offers of a member: a quarter of the reserve that its control keys share, also on earlier releases. */
+    static final int MAX_BYTES = 16 * 1024;
+
+    private static final int MAX_NAME_LENGTH = 128;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1," + MAX_NAME_LENGTH + "}");
+
+    public OfferKey {
+        requireName(name);
+        if (port < 1 || port > 0xffff) {
+            throw new IllegalArgumentException("The port of service '" + name + "' must be between 1 and 65535, but is "
+                    + port + (port == 0 ? ". Offer a server when it listens" : ""));
+        }
+        if (shard != null && shard < 0) {
+            throw new IllegalArgumentException(
+                    "The shard of service '" + name + "' must be 0 or greater, but is " + shard);
+        }
+        metadata.forEach((key, value) -> {
+            requireName("metadata key", key);
+            if (!Utf8.isWellFormed(value)) {
+                throw new IllegalArgumentException(
+                        "The value of the metadata key '" + key + "' has an unpaired surrogate");
+            }
+        });
+        host = host == null ? null : checkedHost(host);
+        metadata = metadata.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(metadata));
+    }
+
+    static OfferKey of(String name, int port, OfferOptions options) {
+        return new OfferKey(name, port, options.getHost(), options.getShard(), options.isTls(), options.getMetadata());
+    }
+
+    /** Throws {@link IllegalArgumentException} unless an offer can have this name. */
+    public static void requireName(String name) {
+        requireName("service name", name);
+    }
+
+    private static void requireName(String kind, String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("A " + kind + " must have 1 to " + MAX_NAME_LENGTH
+                    + " characters of A-Z, a-z, 0-9, '_', '.' and '-', but "
+                    + (name.length() > MAX_NAME_LENGTH ? "has " + name.length() : "is '" + name + "'"));
+        }
+    }
+
+    private static String checkedHost(String host) {
+        if (HostPort.canonicalHost(host).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "The host of an offer must be a name or an IP address, without a scheme or port, but is '" + host
+                            + "'");
+        }
+        HostPort address =
+                HostPort.parse("host", host.startsWith("[") ? host + ":0" : new HostPort(host, 0).toString());
+        if (isWildcard(address)) {
+            throw new IllegalArgumentException("The host of an offer is the wildcard " + host
+                    + ", to which callers cannot connect. Omit it to use the member's advertised host");
+        }
+        return address.host();
+    }
+
+    static boolean isWildcard(HostPort address) {
+        return address.literal().filter(GossipAddress::isWildcard).isPresent();
+    }
+
+    String key() {
+        return PREFIX + name + "/" + port;
+    }
+
+    String value(NodeIdentity member) {
+        JsonObject json = listing(member).provider().service().toJson();
+        if (tls) {
+            json.put("tls", true);
+        }
+        if (!metadata.isEmpty()) {
+            json.put("metadata", new JsonObject(new TreeMap<String, Object>(metadata)));
+        }
+        return json.encode();
+    }
+
+    int bytes(NodeIdentity member) {
+        return key().length() + value(member).getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    Listing listing(NodeIdentity member) {
+        HostPort address = new HostPort(host == null ? member.gossipAddress().host() : host, port);
+        ServiceInfo service = new ServiceInfo(name, shard != null, shard == null ? 0 : shard, address.toString());
+        return new Listing(new ServiceProvider(member, service), address, tls, metadata);
+    }
+
+    /** {@return the offer in a key; empty if it is malformed} Unknown fields are ignored, so that a later release can add some. */
+    static Optional<Listing> read(NodeIdentity member, String key, String value) {
+        if (value.length() > MAX_BYTES) {
+            return Optional.empty();
+        }
+        try {
+            JsonObject json = new JsonObject(value);
+            ServiceInfo service = ServiceInfo.fromJson(json);
+            HostPort address = HostPort.parse("host", service.host());
+            Map<String, String> metadata = new TreeMap<>();
+            if (json.containsKey("metadata")) {
+                JsonObject fields = JsonFieldCodec.object(json, "metadata");
+                fields.fieldNames().forEach(field -> metadata.put(field, JsonFieldCodec.text(fields, field)));
+            }
+            boolean tls = json.containsKey("tls") && JsonFieldCodec.bool(json, "tls");
+            OfferKey offer = new OfferKey(
+                    service.type(),
+                    address.port(),
+                    address.host(),
+                    service.sharded() ? service.shard() : null,
+                    tls,
+                    metadata);
+            return offer.key().equals(key) ? Optional.of(offer.listing(member)) : Optional.empty();
+        } catch (DecodeException | IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "service '" + name + "' on port " + port;
+    }
+}

@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.discovery;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.Offer;
+import io.gossip.eventbus.OfferOptions;
+import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.internal.lifecycle.NoNodeException;
+import io.gossip.eventbus.internal.vertx.LastingContext;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The offers of whichever member has an address prefix. Until the first offer, it adds no step to the start or stop of that member.
+ *
+ * <p><b>Threads:</b> thread-safe. Futures complete on the caller's context.
+ */
+public final class Offers {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(Offers.class);
+
+    /** An application may deploy its verticles and the member at the same time. */
+    private static final long MEMBER_TIMEOUT_MILLIS = 30_000;
+
+    /** A lease concerns an offer that Java code has made. */
+    public static final class ConflictException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        ConflictException(String message) {
+            super(message);
+        }
+    }
+
+    /** The offers of the member would exceed their limit. */
+    public static final class TooLargeException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        TooLargeException(String message) {
+            super(message);
+        }
+    }
+
+    final OfferWriter writer = new OfferWriter();
+
+    private final Vertx vertx;
+    private final String prefix;
+    private volatile @Nullable Lifetimes lifetimes;
+
+    /** Complete while a member runs. From the first offer on, it changes only on the context of the table. */
+    private volatile Promise<GossipNode> attached = Promise.promise();
+
+    Offers(Vertx vertx, String prefix) {
+        this.vertx = vertx;
+        this.prefix = prefix;
+    }
+
+    /** Makes an offer that lives as long as the caller's verticle. The server is null if there is nothing to drain. */
+    public Future<Offer> offer(String name, int port, @Nullable HttpServer server, OfferOptions options) {
+        return validated(name, port, options, offer -> {
+            Context caller = LastingContext.caller(vertx);
+            if (server != null && caller.deploymentID() == null) {
+                return Future.failedFuture(
+                        new IllegalStateException(
+                                "Cannot offer " + offer + " outside a verticle, because Vert.x would"
+                                        + " close the server before its requests have ended. Create and offer it in a verticle, or offer only its port"));
+            }
+            Future<Claim.Owner> owned = lifetimes().owner();
+            LastingContext loop = table().loop;
+            Supplier<? extends Future<?>> given = options.getCheck();
+            OfferCheck check = given == null ? null : new OfferCheck(loop, caller, given, offer);
+            return loop.call(() -> loop.within(MEMBER_TIMEOUT_MILLIS, owned.compose(owner -> attached.future()))
+                    .recover(failure -> Future.failedFuture(owned.failed() ? stopping(offer) : noMember()))
+                    .compose(node -> put(owned.result(), offer, check, claim -> {
+                                if (server != null && !claim.servers.contains(server)) {
+                                    claim.servers.add(server);
+                                }
+                            })
+                            .<Offer>map(claim -> new Handle(
+                                    table(),
+                                    claim,
+                                    offer,
+                                    offer.listing(node.self()).provider().service()))));
+        });
+    }
+
+    /** Makes or renews an offer that expires. A renewal with the same options sends nothing. A check is ignored. */
+    public Future<Void> lease(String name, int port, OfferOptions options, Duration expires) {
+        return validated(name, port, options, offer -> {
+            OfferTable table = table();
+            return table.loop.call(() -> put(
+                            table.leases,
+                            offer,
+                            null,
+                            claim -> claim.expiry = table.loop.setTimer(expires.toMillis(), () -> {
+                                LOG.log(
+                                        Level.WARNING,
+                                        "The offer of " + offer + " has expired, because it was not renewed within "
+                                                + expires.toMillis() + " ms");
+                                table.withdraw(claim);
+                            }))
+                    .mapEmpty());
+        });
+    }
+
+    /** Ends a lease. The result has the members that did not confirm that, and is empty if there is no such lease. */
+    public Future<Optional<Set<NodeIdentity>>> release(String name, int port) {
+        return validated(name, port, new OfferOptions(), offer -> {
+            OfferTable table = table();
+            return table.loop.call(() -> table.find(requireNode(), table.leases, offer)
+                    .map(claim -> table.withdraw(claim).map(Optional::of))
+                    .orElseGet(() -> Future.succeededFuture(Optional.empty())));
+        });
+    }
+
+    private static <T extends @Nullable Object> Future<T> validated(
+            String name, int port, OfferOptions options, Function<OfferKey, Future<T>> action) {
+        try {
+            return action.apply(OfferKey.of(name, port, options));
+        } catch (IllegalArgumentException invalid) {
+            return Future.failedFuture(invalid);
+        }
+    }
+
+    private Future<Claim> put(Claim.Owner owner, OfferKey offer, @Nullable OfferCheck check, Consumer<Claim> setup) {
+        return owner.hasEnded || lifetimes().isClosing()
+                ? Future.failedFuture(stopping(offer))
+                : table().put(this, owner, offer, check, setup);
+    }
+
+    /** Lists the offers on a node that has started. */
+    public synchronized void attach(GossipNode node) {
+        if (lifetimes == null) {
+            attached.complete(node);
+        } else {
+            table().loop.context().runOnContext(now -> {
+                attached.complete(node);
+                table().republish(this);
+            });
+        }
+    }
+
+    /** Withdraws the offers from a node that is about to stop, and keeps them for the next one. Idempotent. */
+    public synchronized Future<Void> detach(GossipNode node) {
+        if (lifetimes == null) {
+            forget(node);
+            return Future.succeededFuture();
+        }
+        return table().loop.call(() -> forget(node) ? table().suspend(this, node) : Future.succeededFuture());
+    }
+
+    private boolean forget(GossipNode node) {
+        boolean isAttached = node.equals(node());
+        if (isAttached) {
+            attached = Promise.promise();
+        }
+        return isAttached;
+    }
+
+    /** Records that the application has withdrawn the key {@code service}, so that no offer restores it. */
+    public void forgetService() {
+        writer.forgetService();
+    }
+
+    /** Brings the key {@code service} in line with the offers after it has changed. */
+    void republish() {
+        if (lifetimes != null) {
+            table().loop.context().runOnContext(now -> table().republish(this));
+        }
+    }
+
+    @Nullable
+    GossipNode node() {
+        return attached.future().result();
+    }
+
+    GossipNode requireNode() {
+        GossipNode node = node();
+        if (node == null) {
+            throw noMember();
+        }
+        return node;
+    }
+
+    private NoNodeException noMember() {
+        return new NoNodeException(
+                "Cannot change an offer, because no member is running. Deploy a GossipVerticle with the address prefix '"
+                        + prefix + "'");
+    }
+
+    private static NoNodeException stopping(OfferKey offer) {
+        return new NoNodeException("Cannot offer " + offer + ", because its verticle or Vert.x is stopping");
+    }
+
+    private OfferTable table() {
+        return lifetimes().table;
+    }
+
+    private synchronized Lifetimes lifetimes() {
+        if (lifetimes == null) {
+            lifetimes = Lifetimes.of(vertx);
+        }
+        return lifetimes;
+    }
+
+    private record Handle(OfferTable table, Claim claim, OfferKey offer, ServiceInfo service) implements Offer {
+        @Override
+        public Future<Void> withdraw() {
+            Future<Set<NodeIdentity>> begun = claim.withdrawn;
+            boolean hasEnded = begun != null && begun.isComplete(); // Vert.x may be closed then
+            return (hasEnded ? Objects.requireNonNull(begun) : table.loop.call(() -> table.withdraw(claim)))
+                    .compose(late -> late.isEmpty()
+                            ? Future.succeededFuture()
+                            : Future.failedFuture(new TimeoutException(OfferTable.unconfirmed(offer, late))));
+        }
+
+        @Override
+        public String toString() {
+            return offer.toString();
+        }
+    }
+}

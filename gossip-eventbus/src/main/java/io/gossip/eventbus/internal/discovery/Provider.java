@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.discovery;
+
+import io.gossip.eventbus.ServiceProvider;
+import io.gossip.transport.HostPort;
+import java.util.Map;
+
+/**
+ * A provider that can be called.
+ *
+ * @param listed the provider as the public lookups return it
+ * @param address the address to connect to, which is never a wildcard
+ * @param metadata sorted by key
+ */
+public record Provider(
+        ServiceProvider listed, HostPort address, boolean tls, Map<String, String> metadata, boolean paused) {}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.discovery;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The conditions that a provider must all meet. */
+public record Selection(List<Map.Entry<String, String>> metadata, List<Long> shards) {
+    public static final Selection ALL = new Selection(List.of(), List.of());
+
+    public Selection where(String key, String value) {
+        return new Selection(with(metadata, Map.entry(key, value)), shards);
+    }
+
+    public Selection shard(long shard) {
+        return new Selection(metadata, with(shards, shard));
+    }
+
+    private static <T> List<T> with(List<T> conditions, T added) {
+        return conditions.isEmpty()
+                ? List.of(added)
+                : Stream.concat(conditions.stream(), Stream.of(added))
+                        .distinct()
+                        .toList();
+    }
+
+    boolean isAll() {
+        return metadata.isEmpty() && shards.isEmpty();
+    }
+
+    boolean matches(Listing listing) {
+        for (long shard : shards) {
+            if (shard != listing.provider().service().shard()) {
+                return false;
+            }
+        }
+        return listing.metadata().entrySet().containsAll(metadata);
+    }
+
+    /** {@return the text that follows the name of a service in a message} */
+    @Override
+    public String toString() {
+        return isAll()
+                ? ""
+                : Stream.concat(
+                                metadata.stream().map(Object::toString),
+                                shards.stream().map(shard -> "shard " + shard))
+                        .collect(Collectors.joining(", ", " with ", ""));
+    }
+}
