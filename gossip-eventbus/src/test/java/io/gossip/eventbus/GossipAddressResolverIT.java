@@ -11,6 +11,7 @@ import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.RequestOptions;
@@ -63,8 +64,11 @@ class GossipAddressResolverIT {
     }
 
     private void serve(String name, int port) {
-        HttpServer server = servers.createHttpServer()
-                .requestHandler(request -> request.response().end(name));
+        HttpServer server = servers.createHttpServer().requestHandler(request -> {
+            if (!request.path().equals("/slow")) {
+                request.response().end(name);
+            }
+        });
         running.put(name, Waiting.result(server.listen(port, "127.0.0.1")));
     }
 
@@ -133,6 +137,22 @@ class GossipAddressResolverIT {
         serve("b", port);
 
         assertThat(answers(6)).contains("b").endsWith("b");
+    }
+
+    @Test
+    void cancelledRequestsDoNotEjectProvidersThatRespond() {
+        List<HttpClientRequest> slow = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            slow.add(Waiting.result(client.request(new RequestOptions(STORAGE).setURI("/slow"))
+                    .compose(request -> request.end().map(request))));
+        }
+        answers(6);
+        for (HttpClientRequest request : slow) {
+            request.reset();
+            Waiting.failure(request.response());
+        }
+
+        assertThat(answers(9)).containsOnly("a", "b", "c");
     }
 
     @Test

@@ -27,8 +27,15 @@ import org.jspecify.annotations.Nullable;
  *         .withAddressResolver(new GossipAddressResolver(services))
  *         .withLoadBalancer(GossipAddressResolver.passingOverFailed(Duration.ofSeconds(5)))
  *         .build();
- * client.request(new RequestOptions().setServer(new ServiceAddress("storage")).setURI("/"));
+ * client.request(new RequestOptions().setServer(new ServiceAddress("storage")).setURI("/").setTimeout(2_000))
+ *         .compose(request -> {
+ *             SocketAddress server = request.connection().remoteAddress();
+ *             return request.authority(HostAndPort.create(server.host(), server.port())).send();
+ *         });
  * }</pre>
+ *
+ * <p>Set the authority as shown. Otherwise, recent versions of Vert.x send no {@code Host} header, and a {@code Router} responds
+ * with status 400. Use {@code setTimeout}, because {@code setIdleTimeout} does not limit the wait for a connection.
  *
  * <p>A request fails with an {@link IllegalStateException} if the service has no provider. A failed request is not
  * retried, because only the caller knows whether a retry is safe.
@@ -74,7 +81,8 @@ public final class GossipAddressResolver implements AddressResolver<ServiceAddre
      * Returns a round-robin load balancer with passive health checking. It skips a server that recently refused a
      * connection or closed it before responding. A crash therefore fails only the requests in flight and one or two
      * more, instead of a share of all requests until gossip detects the failure. If all servers have failed recently,
-     * it selects the one whose failure is the oldest.
+     * it selects the one whose failure is the oldest. A request that is cancelled or times out does not count if the
+     * server has responded to another one meanwhile.
      *
      * @param time how long to skip a server after a failure, capped at one day; a response from the server ends it
      *     early

@@ -6,6 +6,7 @@ import io.vertx.core.net.endpoint.InteractionMetrics;
 import io.vertx.core.net.endpoint.LoadBalancer;
 import io.vertx.core.net.endpoint.ServerEndpoint;
 import io.vertx.core.net.endpoint.ServerSelector;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +20,17 @@ import org.jspecify.annotations.Nullable;
  * sends no probes. Failures are stored by address and outlive each server list, because a crash often causes membership
  * changes, and each change creates a new list.
  *
+ * <p>Vert.x reports a request that the caller has cancelled as it reports a timeout or a closed connection. Unless it is
+ * an error of the socket, a failure therefore counts only if the server has sent no response since the request began.
+ *
  * <p><b>Threads:</b> thread-safe.
  */
 final class PassiveHealthCheckLoadBalancer implements LoadBalancer {
+    private static final long RESPONSE_MEMORY_NANOS = Duration.ofHours(1).toNanos();
+
     private final long skipNanos;
     private final Map<SocketAddress, Long> failures = new ConcurrentHashMap<>(); // times from System.nanoTime()
+    private final Map<SocketAddress, Long> responses = new ConcurrentHashMap<>(); // likewise
 
     /** Creates a load balancer that skips a server for the given time after each failure, but for at most one day. */
     PassiveHealthCheckLoadBalancer(Duration time) {
@@ -40,6 +47,8 @@ final class PassiveHealthCheckLoadBalancer implements LoadBalancer {
 
     @Override
     public ServerSelector selector(List<? extends ServerEndpoint> servers) {
+        long now = System.nanoTime();
+        responses.values().removeIf(before -> now - before >= RESPONSE_MEMORY_NANOS);
         for (ServerEndpoint server : servers) {
             if (server.metrics() instanceof OutcomeListener listener) {
                 listener.server = server.address();
@@ -74,22 +83,29 @@ final class PassiveHealthCheckLoadBalancer implements LoadBalancer {
         failures.put(server, now);
     }
 
-    /** Receives the outcomes of the requests to one server from Vert.x. */
-    private final class OutcomeListener implements InteractionMetrics<Object> {
+    /** Receives the outcomes of the requests to one server from Vert.x. A request is represented by the time of its start. */
+    private final class OutcomeListener implements InteractionMetrics<Long> {
         private volatile @Nullable SocketAddress server;
 
         @Override
-        public void reportFailure(@Nullable Object request, Throwable failure) {
+        public Long initiateRequest() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public void reportFailure(Long start, Throwable failure) {
             SocketAddress known = server;
-            if (known != null) {
+            if (known != null
+                    && (failure instanceof IOException || responses.getOrDefault(known, start) - start <= 0)) {
                 failed(known);
             }
         }
 
         @Override
-        public void reportResponseBegin(@Nullable Object request) {
+        public void reportResponseBegin(Long start) {
             SocketAddress known = server;
             if (known != null) {
+                responses.put(known, System.nanoTime());
                 failures.remove(known);
             }
         }
