@@ -75,7 +75,7 @@ public final class OfferOptions {
         return tls;
     }
 
-    /** Marks the offer as TLS in listings. This configures neither the server nor a client. */
+    /** Marks the offer as TLS, for listings and {@link ServiceRegistry#httpClient(String)}. This does not configure the server. */
     public OfferOptions setTls(boolean value) {
         tls = value;
         return this;

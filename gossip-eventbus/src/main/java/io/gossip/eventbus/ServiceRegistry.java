@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.eventbus.internal.client.ServiceClient;
 import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.eventbus.internal.discovery.ProviderIndex;
 import io.gossip.eventbus.internal.discovery.Selection;
@@ -11,7 +12,10 @@ import io.gossip.transport.internal.environment.Environment;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.PoolOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +126,34 @@ public final class ServiceRegistry {
      */
     public Future<Offer> offer(String name, int port, OfferOptions options) {
         return discovery().offers().offer(name, port, null, options);
+    }
+
+    /** Creates a client with the default options. See {@link #httpClient(String, HttpClientOptions, PoolOptions)}. */
+    public HttpClient httpClient(String name) {
+        return httpClient(name, new HttpClientOptions());
+    }
+
+    /** Creates a client with the default pool. See {@link #httpClient(String, HttpClientOptions, PoolOptions)}. */
+    public HttpClient httpClient(String name, HttpClientOptions options) {
+        return httpClient(name, options, new PoolOptions());
+    }
+
+    /**
+     * Creates a client that sends each request to a provider of a service, unless the request names another host than the default one.
+     * It also serves {@code WebClient.wrap}, vertx-http-proxy and gRPC. Like any Vert.x client, it is thread-safe, should be kept in a
+     * field, and is closed with the calling verticle.
+     *
+     * <p>A request takes the next provider if it cannot connect, and is never repeated once it has been sent. It waits for a provider
+     * and a connection for its connect timeout, or else its timeout, or else 10 s. It then fails with a
+     * {@link java.net.ConnectException} that names the service and the reason, as it does if the queue is full or the client is closed.
+     *
+     * @param name the name of an offer, or the type of a registered service
+     * @param options copied. A default host other than {@code localhost} replaces the provider's host in the authority and in the
+     *     check of the certificate
+     * @param pool the pool for each provider. Its maximum wait queue size applies to the whole client, and is 10,000 if it is negative
+     */
+    public HttpClient httpClient(String name, HttpClientOptions options, PoolOptions pool) {
+        return ServiceClient.create(discovery(), name, selection, options, pool);
     }
 
     /** {@return a registry that finds only those of this registry's providers that have a metadata entry} Offers are not affected. */

@@ -38,7 +38,8 @@ class ArchitectureTest {
                     "lifecycle",
                     "discovery",
                     "service",
-                    "view")
+                    "view",
+                    "client")
             .map(name -> INTERNAL + name)
             .toList();
 

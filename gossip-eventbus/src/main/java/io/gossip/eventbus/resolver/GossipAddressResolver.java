@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An address resolver for client-side load balancing. It sends each {@code HttpClient} request for a
  * {@link ServiceAddress} to one of the ready members that currently offer the service.
+ * Prefer {@link ServiceRegistry#httpClient(String)}, unless you need a {@link LoadBalancer} of your choice.
  *
  * <pre>{@code
  * HttpClient client = vertx.httpClientBuilder()

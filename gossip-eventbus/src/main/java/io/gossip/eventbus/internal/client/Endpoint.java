@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.client;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.gossip.eventbus.internal.discovery.Provider;
+import io.vertx.core.net.SocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one client has learned about one provider from its own requests. An <i>attempt</i> is a wait for a connection. Times are in
+ * nanoseconds.
+ *
+ * <p><b>Threads:</b> guarded by the {@link RequestQueue}, except for the final fields.
+ */
+final class Endpoint {
+    static final long ATTEMPT_NANOS = SECONDS.toNanos(2);
+
+    private static final int MAX_ATTEMPTS = 4;
+    private static final long AVOID_NANOS = SECONDS.toNanos(5);
+    private static final long RETRY_NANOS = MILLISECONDS.toNanos(100);
+    private static final long SILENCE_NANOS = SECONDS.toNanos(1);
+
+    final SocketAddress address;
+    final boolean tls;
+
+    private int attempts;
+    private long attemptedAt;
+    private long failedAt;
+    private long respondedAt;
+    private @Nullable Throwable failure;
+
+    /** For how long requests have waited in vain since the last response. Waits that overlap count once. */
+    private long silence;
+
+    private long silenceCountedUntil;
+
+    Endpoint(Provider provider, long now) {
+        address = SocketAddress.inetSocketAddress(
+                provider.address().port(), provider.address().host());
+        tls = provider.tls();
+        silenceCountedUntil = now;
+        responded(now);
+    }
+
+    boolean isAvoided(long now) {
+        return now - failedAt < AVOID_NANOS;
+    }
+
+    /** Begins an attempt, unless too many are open or one has just failed. */
+    boolean tryBeginAttempt(long now) {
+        if (now - attemptedAt > 2 * ATTEMPT_NANOS) {
+            attempts = 0; // An attempt may never end if the verticle that made it is undeployed.
+        }
+        if (attempts >= MAX_ATTEMPTS || now - failedAt < RETRY_NANOS) {
+            return false;
+        }
+        attempts++;
+        attemptedAt = now;
+        return true;
+    }
+
+    void endAttempt() {
+        attempts = Math.max(0, attempts - 1);
+    }
+
+    /** Returns the last failure since the last response. */
+    @Nullable
+    Throwable failure() {
+        return failure;
+    }
+
+    void failed(Throwable cause, long now) {
+        failure = cause;
+        failedAt = now;
+    }
+
+    void responded(long now) {
+        respondedAt = now;
+        failedAt = now - AVOID_NANOS;
+        failure = null;
+        silence = 0;
+    }
+
+    /**
+     * Records a wait that has ended without a response, and returns whether that counts as a failure of the provider. It does not if
+     * the provider has responded to others meanwhile, or if the caller has given up early.
+     */
+    boolean unanswered(Throwable cause, long since, long now) {
+        if (respondedAt - since > 0) {
+            return false;
+        }
+        silence += Math.min(now - since, now - silenceCountedUntil);
+        silenceCountedUntil = now;
+        if (silence < SILENCE_NANOS) {
+            return false;
+        }
+        failed(cause, now);
+        return true;
+    }
+}

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.vertx;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.http.HttpClientInternal;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What a wrapper of an {@link HttpClient} needs from the internals of Vert.x. */
+public final class HttpClients {
+    private HttpClients() {}
+
+    /**
+     * Returns a client that passes its requests to a function, and everything else to the plain client. It is a dynamic proxy, because
+     * {@code WebClient.wrap} casts to an internal interface whose methods differ between the versions of Vert.x.
+     *
+     * @param onClose runs at least once when the client or its verticle is closed. It must not refer to the plain client, which Vert.x
+     *     closes when it becomes unreachable
+     */
+    public static HttpClient intercept(
+            HttpClient plain, Function<RequestOptions, Future<HttpClientRequest>> requests, Runnable onClose) {
+        ((HttpClientInternal) plain).closeFuture().onComplete(closed -> onClose.run());
+        InvocationHandler handler = (self, method, arguments) -> switch (method.getName()) {
+            case "request" ->
+                method.isDefault()
+                        ? InvocationHandler.invokeDefault(self, method, arguments)
+                        : requests.apply((RequestOptions) arguments[0]);
+            case "close", "shutdown" -> {
+                onClose.run();
+                yield invoke(plain, method, arguments);
+            }
+            case "equals" -> self == arguments[0];
+            default -> {
+                Object result = invoke(plain, method, arguments);
+                yield result instanceof HttpClient ? self : result;
+            }
+        };
+        return (HttpClient) Proxy.newProxyInstance(
+                HttpClient.class.getClassLoader(), new Class<?>[] {HttpClientInternal.class}, handler);
+    }
+
+    private static @Nullable Object invoke(HttpClient plain, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(plain, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+
+    /** Returns the request with which the plain client would follow a redirect, or null if it would not. */
+    public static @Nullable Future<RequestOptions> redirect(HttpClient plain, HttpClientResponse response) {
+        return ((HttpClientInternal) plain).redirectHandler().apply(response);
+    }
+
+    /** Returns a promise whose handlers run on the context, as those of a plain client's requests do. */
+    public static Promise<HttpClientRequest> promise(Context context) {
+        return ((ContextInternal) context).promise();
+    }
+}

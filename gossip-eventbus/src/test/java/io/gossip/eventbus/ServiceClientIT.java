@@ -1,0 +1,304 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.eventbus.resolver.ServiceAddress;
+import io.gossip.testkit.FreePorts;
+import io.gossip.testkit.Programs;
+import io.gossip.testkit.Waiting;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PfxOptions;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.client.HttpResponse;
+import io.vertx.ext.web.client.WebClient;
+import io.vertx.grpc.client.GrpcClient;
+import io.vertx.httpproxy.HttpProxy;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Calls a real {@code Router} through each library that takes an {@code HttpClient}. It also runs on the oldest supported Vert.x. */
+class ServiceClientIT {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final String NAME = "orders.test";
+    private static final String PASSWORD = "password";
+    private static final long TIMEOUT = 60_000;
+
+    private static PfxOptions certificate;
+
+    private final InMemoryCluster cluster = new InMemoryCluster();
+    private final Vertx vertx = cluster.vertx;
+    private final ServiceRegistry services = ServiceRegistry.create(vertx, "a");
+    private final List<HttpClient> clients = new CopyOnWriteArrayList<>();
+
+    @BeforeAll
+    static void createCertificate(@TempDir Path directory) throws IOException {
+        Path store = directory.resolve("store.p12");
+        List<String> command = new ArrayList<>();
+        Collections.addAll(
+                command,
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        Collections.addAll(command, "-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC", "-dname", "CN=test");
+        Collections.addAll(command, "-ext", "san=ip:" + LOOPBACK + ",dns:" + NAME);
+        Collections.addAll(command, "-keystore", store.toString(), "-storepass", PASSWORD);
+        Programs.run(command);
+        certificate = new PfxOptions()
+                .setValue(Buffer.buffer(Files.readAllBytes(store)))
+                .setPassword(PASSWORD);
+    }
+
+    @BeforeEach
+    void startMember() {
+        cluster.deploy(InMemoryCluster.options("a", InMemoryCluster.SEED_PORT));
+    }
+
+    @AfterEach
+    void close() {
+        clients.forEach(HttpClient::close);
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HTTP_1_1, false, false",
+        "HTTP_1_1, false, true",
+        "HTTP_1_1, true, false",
+        "HTTP_1_1, true, true",
+        "HTTP_2, false, false",
+        "HTTP_2, false, true",
+        "HTTP_2, true, false",
+        "HTTP_2, true, true"
+    })
+    void everyLibraryReachesARouterBesideAProviderThatRefuses(HttpVersion version, boolean tls, boolean named) {
+        int port = serve(tls);
+        offer(port, new OfferOptions());
+        offer(FreePorts.next(), new OfferOptions());
+        HttpClientOptions options = trusting().setProtocolVersion(version).setSsl(tls);
+        HttpClient client = keep(services.httpClient("orders", named ? options.setDefaultHost(NAME) : options));
+        WebClient web = WebClient.wrap(client);
+        String expected = version + " " + (named ? NAME : LOOPBACK) + ":" + port;
+
+        assertThat(get(client, request("/"))).isEqualTo(expected);
+        assertThat(get(client, request("/moved").setFollowRedirects(true))).isEqualTo(expected);
+        assertThat(body(() -> web.post("/").timeout(TIMEOUT).sendJson(JsonObject.of("id", 1))))
+                .isEqualTo(expected);
+        assertThat(body(() -> web.get("/moved").timeout(TIMEOUT).send())).isEqualTo(expected);
+
+        HttpServer gateway = Waiting.result(vertx.createHttpServer()
+                .requestHandler(HttpProxy.reverseProxy(client)
+                        .origin(call -> call.client().request(request("/"))))
+                .listen(0, LOOPBACK));
+        assertThat(get(
+                        keep(vertx.createHttpClient()),
+                        request("/").setHost(LOOPBACK).setPort(gateway.actualPort())))
+                .startsWith(version + " ");
+
+        if (version == HttpVersion.HTTP_2) {
+            GrpcClient grpc = GrpcClient.client(vertx, client);
+            // A generated stub always passes an address.
+            SocketAddress stubAddress = SocketAddress.inetSocketAddress(80, NAME);
+            String reply = onContext(() -> (named ? grpc.request(stubAddress, Echo.say()) : grpc.request(Echo.say()))
+                    .compose(call -> Echo.send(call, "hello")));
+            assertThat(reply).isEqualTo("hello");
+        }
+    }
+
+    @Test
+    void anOfferThatIsMarkedAsTlsIsNeverCalledInPlaintext() {
+        int port = serve(true);
+        offer(port, new OfferOptions().setTls(true));
+        WebClient web = WebClient.wrap(keep(services.httpClient("orders", trusting())));
+
+        assertThat(body(() -> web.get("/").timeout(TIMEOUT).send())).endsWith(":" + port);
+    }
+
+    @Test
+    void rejectsACertificateForAnotherName() {
+        offer(serve(true), new OfferOptions());
+        HttpClient client =
+                keep(services.httpClient("orders", trusting().setSsl(true).setDefaultHost("other.test")));
+
+        // On a slow machine, a request can time out before the first handshake has ended.
+        Waiting.until(
+                () -> Waiting.failure(client.request(request("/").setTimeout(500)))
+                                .getCause()
+                        instanceof SSLHandshakeException,
+                () -> "no handshake has failed");
+    }
+
+    @Test
+    void selectsByMetadataAndShard() {
+        int old = serve(false);
+        int current = serve(false);
+        offer(old, new OfferOptions().putMetadata("version", "1").setShard(7));
+        offer(current, new OfferOptions().putMetadata("version", "2"));
+        HttpClient byVersion = keep(services.where("version", "2").httpClient("orders"));
+        HttpClient byShard = keep(services.shard(7).httpClient("orders"));
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(get(byVersion, request("/"))).endsWith(":" + current);
+            assertThat(get(byShard, request("/"))).endsWith(":" + old);
+        }
+    }
+
+    @Test
+    void callsARegisteredServiceThroughTheRegistryOfAView() {
+        int port = serve(false);
+        ServiceRegistry registry = ServiceRegistry.create(cluster.view("a"), cluster.service("a"));
+        Waiting.result(registry.register("storage", 0, LOOPBACK + ":" + port));
+
+        assertThat(get(keep(registry.httpClient("storage")), request("/"))).endsWith(":" + port);
+    }
+
+    @Test
+    void keepsTheHostThatARequestNames() {
+        int provider = serve(false);
+        int other = serve(false);
+        offer(provider, new OfferOptions());
+        HttpClient client = keep(services.httpClient("orders"));
+        WebClient web = WebClient.wrap(client);
+
+        assertThat(body(() -> web.get(other, "localhost", "/").send())).endsWith("localhost:" + other);
+        assertThat(body(() -> web.get("/").virtualHost(NAME).timeout(TIMEOUT).send()))
+                .endsWith(NAME + ":" + provider);
+        assertThat(Waiting.failure(client.request(request("/").setServer(new ServiceAddress("stock")))))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aSharedClientIsNotMistakenForAPlainOne() {
+        int port = serve(false);
+        offer(port, new OfferOptions());
+        HttpClientOptions shared = new HttpClientOptions().setShared(true).setDefaultPort(serve(false));
+        keep(vertx.createHttpClient(shared));
+        WebClient web = WebClient.wrap(keep(services.httpClient("orders", shared)));
+
+        assertThat(body(() -> web.get("/").timeout(TIMEOUT).send())).endsWith(":" + port);
+    }
+
+    @Test
+    void aBadRequestFailsAloneAndAtOnce() {
+        int port = serve(false);
+        offer(port, new OfferOptions());
+        HttpClient client = keep(services.httpClient("orders"));
+
+        for (int i = 0; i < 6; i++) {
+            assertThat(Waiting.failure(client.request(request("/").setURI(null))))
+                    .isInstanceOf(NullPointerException.class);
+        }
+        assertThat(get(client, request("/"))).endsWith(":" + port);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EVENT_LOOP", "WORKER"})
+    void verticlesShareAClientAndStayOnTheirContexts(ThreadingModel model) {
+        offer(serve(false), new OfferOptions());
+        HttpClient client = keep(services.httpClient("orders"));
+        AtomicInteger onOwnContext = new AtomicInteger();
+
+        Waiting.result(vertx.deployVerticle(
+                () -> context -> Future.all(Stream.generate(() -> client.request(request("/"))
+                                .compose(request -> {
+                                    onOwnContext.addAndGet(context.equals(Vertx.currentContext()) ? 1 : 0);
+                                    return request.send();
+                                }))
+                        .limit(100)
+                        .toList()),
+                new DeploymentOptions().setInstances(4).setThreadingModel(model)));
+
+        assertThat(onOwnContext).hasValue(400);
+    }
+
+    @Test
+    void isClosedWithItsVerticle() {
+        String deployment = Waiting.result(
+                vertx.deployVerticle(context -> Future.succeededFuture(keep(services.httpClient("orders")))));
+        Future<HttpClientRequest> waiting = clients.get(0).request(request("/").setTimeout(Long.MAX_VALUE));
+
+        Waiting.result(vertx.undeploy(deployment));
+
+        assertThat(Waiting.failure(waiting))
+                .isInstanceOf(ConnectException.class)
+                .hasMessageContaining("closed");
+    }
+
+    /** Starts a server that responds with the protocol and the authority of the request, and returns its port. */
+    private int serve(boolean tls) {
+        Router router = Router.router(vertx);
+        Echo.mount(vertx, router, Future::succeededFuture);
+        router.route("/moved").handler(call -> call.redirect("/"));
+        router.route("/")
+                .handler(call ->
+                        call.end(call.request().version() + " " + call.request().authority()));
+        HttpServerOptions options = new HttpServerOptions();
+        if (tls) {
+            options.setSsl(true).setUseAlpn(true).setKeyCertOptions(certificate);
+        }
+        return Waiting.result(
+                        vertx.createHttpServer(options).requestHandler(router).listen(0, LOOPBACK))
+                .actualPort();
+    }
+
+    private void offer(int port, OfferOptions options) {
+        Waiting.result(services.offer("orders", port, options));
+    }
+
+    private static HttpClientOptions trusting() {
+        return new HttpClientOptions().setUseAlpn(true).setTrustOptions(certificate);
+    }
+
+    private HttpClient keep(HttpClient client) {
+        clients.add(client);
+        return client;
+    }
+
+    private static RequestOptions request(String path) {
+        return new RequestOptions().setURI(path).setTimeout(TIMEOUT);
+    }
+
+    private String get(HttpClient client, RequestOptions options) {
+        return onContext(() -> client.request(options)
+                        .compose(request -> request.send().compose(HttpClientResponse::body)))
+                .toString();
+    }
+
+    private String body(Supplier<Future<HttpResponse<Buffer>>> request) {
+        return onContext(request).bodyAsString();
+    }
+
+    private <T> T onContext(Supplier<Future<T>> task) {
+        return Waiting.result(Waiting.onContext(vertx, task));
+    }
+}
