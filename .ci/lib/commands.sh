@@ -137,3 +137,10 @@ test_kubernetes() {
     micromamba create -y -q -p "$tools" -c conda-forge kubernetes-{server,node,client,helm} etcd coredns
   PATH=$PATH:$tools/bin testing/deployment/kubernetes
 }
+
+# The step `readme` hides kubectl, without which three of these tests skip themselves.
+test_manifests() {
+  PATH+=:$CACHE/kubectl/bin
+  command -v kubectl || micromamba create -y -q -p "$CACHE/kubectl" -c conda-forge kubernetes-client || skip "kubectl is missing: the manifests"
+  tests distribution ManifestsTest
+}
