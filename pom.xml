@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-  xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+  child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.gossip</groupId>
@@ -26,7 +27,9 @@
       <url>${gossip.home}</url>
     </developer>
   </developers>
-  <scm>
+  <!-- By default, Maven appends each module's name to the addresses that it inherits. -->
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false"
+    child.scm.developerConnection.inherit.append.path="false">
     <url>${gossip.home}</url>
     <connection>scm:git:${gossip.home}</connection>
     <developerConnection>scm:git:${gossip.home}</developerConnection>
