@@ -129,6 +129,10 @@ public class GossipOptions {
         return options;
     }
 
+    boolean isOfProcess() {
+        return processNode != null;
+    }
+
     /** Returns whether the verticle uses the node of a cluster manager if there is one, and otherwise starts its own. */
     boolean prefersManagerNode() {
         return processNode != null && !values.isSet(USE_MANAGER_NODE);

@@ -11,7 +11,9 @@ import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.eventbus.internal.lifecycle.FirstView;
 import io.gossip.eventbus.internal.lifecycle.GossipStartupGateTransport;
 import io.gossip.eventbus.internal.lifecycle.HostlessServiceAddressUpdater;
+import io.gossip.eventbus.internal.lifecycle.HttpServers;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
+import io.gossip.eventbus.internal.lifecycle.ServiceGate;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
 import io.gossip.eventbus.internal.publication.ClusterChangePublisher;
 import io.gossip.eventbus.internal.publication.JsonRepublisher;
@@ -140,7 +142,8 @@ public class GossipVerticle extends VerticleBase {
 
     /**
      * Sets the registry for the {@code gossip.*} meters, which are registered when the verticle starts and removed when
-     * it stops. Call this before deployment. If it is not called, Micrometer need not be on the class path.
+     * it stops. Call this before deployment. If it is not called, Micrometer need not be on the class path. Options from
+     * {@link GossipOptions#ofProcess()} then select the registry of vertx-micrometer-metrics, if the Vert.x instance has one.
      *
      * @param value the registry, which can hold the meters of only one member per cluster
      */
@@ -167,6 +170,9 @@ public class GossipVerticle extends VerticleBase {
      * never announced at the gossip address. The member shares that service only once {@code started} has completed,
      * and keeps its address when HTTP stops. Call this before deployment. {@code GossipServer} calls it automatically.
      *
+     * <p>The two verticles can start in either order. If HTTP is not advertised, as on the loopback interface beside gossip on another
+     * one, the member logs a warning and announces the service at its gossip address.
+     *
      * @param started completes when the web verticle has been deployed, or {@link GossipService#serveHttp} has
      *     completed. A member that has such a service and starts its own node does not join the cluster until then
      */
@@ -175,10 +181,12 @@ public class GossipVerticle extends VerticleBase {
         return this;
     }
 
-    /** Returns the future that the configured service must wait for, or null if it can be announced immediately. */
-    private @Nullable Future<?> serviceGate(GossipOptions options) {
+    /** Returns a gate for the configured service, or null if it can be announced immediately. */
+    private @Nullable ServiceGate serviceGate(GossipOptions options) {
         ServiceOffer offer = options.getService();
-        return offer != null && offer.host() == null ? httpStarted : null;
+        return offer != null && offer.host() == null && httpStarted != null
+                ? new ServiceGate(httpStarted, HttpServers.of(vertx, options.getAddressPrefix()), offer.type())
+                : null;
     }
 
     /**
@@ -217,7 +225,7 @@ public class GossipVerticle extends VerticleBase {
                             + " If you start the node yourself, pass the store to GossipNode.start");
         }
         Transport transport = givenTransport != null ? givenTransport : UdpTransport.of(options.getNode());
-        Future<?> awaited = serviceGate(options);
+        ServiceGate gate = serviceGate(options);
         LocalMemberRegistryEntry member = claim(addresses); // must come last: only later failures release the claim
         if (shared == null) {
             warnIfIsolated(options);
@@ -232,12 +240,12 @@ public class GossipVerticle extends VerticleBase {
                                         vertx,
                                         options.getNode(),
                                         self -> configuredKeys(self, options, types),
-                                        awaited == null
+                                        gate == null
                                                 ? transport
-                                                : new GossipStartupGateTransport(transport, awaited),
+                                                : new GossipStartupGateTransport(transport, gate.opened()),
                                         store)
                                 .recover(failure -> Future.failedFuture(explained(failure))))
-                .compose(started -> serve(started, shared == null, member, addresses, options, types))
+                .compose(started -> serve(started, shared == null, member, addresses, options, types, gate))
                 .recover(failure -> stop().transform(done -> Future.failedFuture(failure)));
     }
 
@@ -401,7 +409,8 @@ public class GossipVerticle extends VerticleBase {
             LocalMemberRegistryEntry member,
             GossipAddresses addresses,
             GossipOptions options,
-            ServiceTypes types) {
+            ServiceTypes types,
+            @Nullable ServiceGate gate) {
         HostlessServiceAddressUpdater host = new HostlessServiceAddressUpdater(
                 node.self().gossipAddress(), node.formerConfiguration(), httpStarted != null);
         ReconfigurableMember serving = new ReconfigurableMember(
@@ -437,10 +446,9 @@ public class GossipVerticle extends VerticleBase {
                     if (!ownsNode) {
                         Map<String, String> keys = configuredKeys(node.self(), options, types);
                         node.preview(node.options(), keys); // validates all keys before the first write
-                        Future<?> awaited = serviceGate(options);
-                        if (awaited != null) { // the node is already gossiping, so the key must wait
+                        if (gate != null) { // the node is already gossiping, so the key must wait
                             String key = Objects.requireNonNull(keys.remove(ServiceInfo.KEY));
-                            awaited.onSuccess(started -> offerDeferredService(serving, key, options));
+                            gate.opened().onSuccess(started -> offerDeferredService(serving, key, options));
                         }
                         keys.forEach(access::set);
                     }
@@ -469,7 +477,8 @@ public class GossipVerticle extends VerticleBase {
                     }
                     return startMeters(node, service);
                 })
-                .onSuccess(measured -> {
+                .compose(measured -> gate == null ? Future.succeededFuture() : gate.memberStarted(serving, service))
+                .onSuccess(started -> {
                     running = serving;
                     discovery.offers().attach(node);
                     cleanup.push(() -> discovery.offers().detach(node));
@@ -513,7 +522,7 @@ public class GossipVerticle extends VerticleBase {
         return node.withState(access -> node.observe(first, steps).<Subscription>map(events -> {
                     Subscription rounds = node.observeRounds(duration -> {
                         afterRound.run();
-                        view.check();
+                        view.roundEnded();
                     });
                     Runnable cancelPauses = NodeInternals.of(node).observePauses(publisher::publishPause);
                     return () -> {
@@ -537,7 +546,9 @@ public class GossipVerticle extends VerticleBase {
         if (registry != null) {
             return startMeters(node, service, registry);
         }
-        MeterRegistry ofVertx = givenOptions == null ? (MeterRegistry) VertxMeterRegistry.find(vertx) : null;
+        MeterRegistry ofVertx = givenOptions == null || givenOptions.isOfProcess()
+                ? (MeterRegistry) VertxMeterRegistry.find(vertx)
+                : null;
         if (ofVertx == null) {
             return Future.succeededFuture();
         }

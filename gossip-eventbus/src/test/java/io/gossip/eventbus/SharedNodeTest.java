@@ -108,6 +108,35 @@ class SharedNodeTest {
                 access -> access.set("own", "2"))); // would fail if the verticle still observed the node
     }
 
+    @Test
+    void aWithdrawnHttpAddressGivesWayToThatOfAnotherVerticle() {
+        deploy(new GossipVerticle(new GossipOptions().setAddressPrefix("admin"), node));
+        Waiting.result(cluster.service("admin")
+                .serveHttp(HttpAddress.parse("127.0.0.1:80").orElseThrow()));
+        String deployment = deploy(new GossipVerticle(options(), node));
+        GossipService service = cluster.service("gossip");
+        HttpAddress own = HttpAddress.parse("127.0.0.1:81").orElseThrow();
+
+        Waiting.result(service.serveHttp(own));
+        assertThat(get(ReservedKeys.HTTP)).contains("127.0.0.1:81");
+        Waiting.result(service.serveHttp(null));
+        assertThat(get(ReservedKeys.HTTP)).contains("127.0.0.1:80");
+        Waiting.result(service.serveHttp(own));
+        Waiting.result(cluster.vertx.undeploy(deployment));
+        assertThat(get(ReservedKeys.HTTP)).contains("127.0.0.1:80");
+    }
+
+    @Test
+    void metersCountServicesAndProviders() {
+        ServiceRegistry services = ServiceRegistry.create(cluster.vertx);
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        deploy(new GossipVerticle(options(), node).meterRegistry(meters));
+        Waiting.result(services.offer("orders", 80).compose(first -> services.offer("orders", 81)));
+
+        Waiting.until(() -> meters.get("gossip.providers").gauge().value() == 3, meters::getMetersAsString);
+        assertThat(meters.get("gossip.services").gauge().value()).isEqualTo(2);
+    }
+
     private Optional<String> get(String key) {
         return Waiting.result(node.withState(access -> access.get(key)));
     }

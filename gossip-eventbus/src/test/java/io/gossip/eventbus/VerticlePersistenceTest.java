@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.eventbus.internal.discovery.OfferKey;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
@@ -51,6 +52,21 @@ class VerticlePersistenceTest {
                         .orElseThrow()
                         .type())
                 .isEqualTo("storage");
+    }
+
+    @Test
+    void aConfiguredServiceThatEndedWithAnOfferReturnsAfterARestart() {
+        GossipOptions options = options("searcher").setService(new ServiceOffer("searcher", 0, "127.0.0.1:80"));
+        String first = deploy(options);
+        GossipService service = cluster.service("a");
+        Waiting.result(
+                ServiceRegistry.create(cluster.vertx, "a").offer("searcher", 80).compose(Offer::withdraw));
+        assertThat(self(service).service()).isEmpty();
+        Waiting.result(cluster.vertx.undeploy(first));
+
+        deploy(options);
+        assertThat(self(service).service()).isPresent();
+        assertThat(self(service).entries(OfferKey.PREFIX)).isEmpty();
     }
 
     @Test

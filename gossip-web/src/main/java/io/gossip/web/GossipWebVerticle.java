@@ -192,8 +192,9 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> start(GossipWebOptions options) {
-        MeterRegistry measured =
-                registry == null && givenOptions == null ? (MeterRegistry) VertxMeterRegistry.find(vertx) : registry;
+        MeterRegistry measured = registry == null && (givenOptions == null || options.settings != null)
+                ? (MeterRegistry) VertxMeterRegistry.find(vertx)
+                : registry;
         GossipWebOptions effective = effective(options);
         enforced = effective.getSecurity();
         WebApiRuntime webApi = new WebApiRuntime(

@@ -5,6 +5,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
+import io.gossip.eventbus.internal.lifecycle.HttpServers;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.api.BackupDownloadResource;
 import io.gossip.web.internal.api.ChitchatReadRoutes;
@@ -136,8 +137,12 @@ final class WebApiRuntime implements LocalNodeViewListener {
                 .addListener(streams)
                 .addListener(this);
         WebSecurityOptions security = options.getSecurity();
-        announcement =
-                new HttpAddressAdvertiser(service, options.getHost(), options.getAdvertiseAddress(), security.isTls());
+        announcement = new HttpAddressAdvertiser(
+                service,
+                HttpServers.of(vertx, options.getAddressPrefix()),
+                options.getHost(),
+                options.getAdvertiseAddress(),
+                security.isTls());
         MeterRegistry registry = integration.registry();
         meters = registry == null ? null : HttpMeters.acquire(vertx, registry, options.getAddressPrefix(), streamCount);
 
@@ -335,6 +340,9 @@ final class WebApiRuntime implements LocalNodeViewListener {
         vertx.setPeriodic(KEEP_ALIVE_MILLIS, timer -> streams.keepAlive());
         vertx.setPeriodic(SlowClientEvictingBodySender.CHECK_MILLIS, timer -> writers.check());
         vertx.setPeriodic(NODE_CHECK_MILLIS, timer -> checkNode());
+        if (has(Feature.ADVERTISING)) {
+            announcement.listens(port.getAsInt());
+        }
         return cluster.start().compose(following -> announcement.completion());
     }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.internal.lifecycle.HttpServers;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +44,8 @@ class HttpAddressAdvertiserTest {
     void derivesTheAdvertisedAddress(
             String bound, @Nullable String configured, String gossip, @Nullable String expected) {
         GossipService service = GossipService.create(web.vertx, "any");
-        HttpAddressAdvertiser announcement = new HttpAddressAdvertiser(service, bound, configured, false);
+        HttpAddressAdvertiser announcement =
+                new HttpAddressAdvertiser(service, HttpServers.of(web.vertx, "any"), bound, configured, false);
 
         assertThat(announcement.address(identity("a", 1, gossip), 80).map(Object::toString))
                 .isEqualTo(java.util.Optional.ofNullable(expected));

@@ -282,6 +282,31 @@ class MetricsTest {
         }
     }
 
+    @Test
+    void theOptionsOfTheProcessUseTheRegistryOfVertxWithoutServingIt() {
+        Vertx measured = Vertx.builder()
+                .with(new VertxOptions().setMetricsOptions(new MicrometerMetricsOptions().setEnabled(true)))
+                .withMetrics(new MicrometerMetricsFactory(prometheus))
+                .build();
+        GossipOptions member = GossipOptions.ofProcess()
+                .setNode(options("one", 7001).getGossip().getNode());
+        GossipWebVerticle web =
+                new GossipWebVerticle(GossipWebOptions.ofProcess().setPort(0));
+        try {
+            WebFixture.await(measured.deployVerticle(new GossipVerticle(member, network.transport())));
+            WebFixture.await(measured.deployVerticle(web));
+            WebFixture.await(
+                    client.get(web.actualPort(), "127.0.0.1", "/metrics").send());
+
+            assertThat(prometheus.scrape()).contains("gossip_members");
+            WebFixture.await(
+                    "the request is counted",
+                    () -> prometheus.scrape().contains("route=\"/metrics\",status=\"404\"} 1.0"));
+        } finally {
+            WebFixture.await(measured.close());
+        }
+    }
+
     private GossipWebVerticle deployWeb(int port) {
         GossipWebOptions options =
                 new GossipWebOptions().setAddressPrefix("one").setPort(port);

@@ -13,13 +13,16 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a starting member has its first complete view: a peer has responded, and the members that it named are live and have
  * their keys. A named member may be dead, so that wait has a limit. A member that hears nobody has a complete view only if it is
  * also ready alone. A view stays complete.
+ *
+ * <p>A peer that makes the first contact may name only itself. So the member also runs one round with a live peer, and waits for the
+ * responses until its next round. The only seed node always waits for the limit, because its first peer may be new too.
  *
  * <p><b>Threads:</b> confined to the node's context.
  */
@@ -30,18 +33,19 @@ public final class FirstView {
     private final Vertx vertx;
     private final Environment environment;
     private final GossipNode node;
-    private final BooleanSupplier isReadyAlone;
+    private final Supplier<ReadinessCheck> readiness;
     private final Promise<Void> complete = Promise.promise();
     private @Nullable Long answeredNanos;
     private volatile TimerHandle timer = TimerHandle.NONE;
     private boolean wasReady;
+    private int roundsWithPeers;
     private volatile boolean isClosed;
 
-    FirstView(Vertx vertx, GossipNode node, BooleanSupplier isReadyAlone) {
+    FirstView(Vertx vertx, GossipNode node, Supplier<ReadinessCheck> readiness) {
         this.vertx = vertx;
         this.environment = Environment.of(vertx);
         this.node = node;
-        this.isReadyAlone = isReadyAlone;
+        this.readiness = readiness;
     }
 
     /** {@return a future that completes on the node's context} It can be called from any thread. */
@@ -55,7 +59,14 @@ public final class FirstView {
         check();
     }
 
-    /** Reviews the view. Call it after each step and round, when the snapshot has all that the member table has. */
+    public void roundEnded() {
+        if (roundsWithPeers < 2 && !NodeInternals.of(node).members().isAlone()) {
+            roundsWithPeers++;
+        }
+        check();
+    }
+
+    /** Reviews the view. Call it after each step, when the snapshot has all that the member table has. */
     public void check() {
         if (isClosed || completion().isComplete()) {
             return;
@@ -68,12 +79,13 @@ public final class FirstView {
                     .orElse(null);
         }
         timer.cancel();
-        if (answeredNanos == null && !isReadyAlone.getAsBoolean()) {
+        if (answeredNanos == null && !readiness.get().isReadyAlone(environment.nanoTime())) {
             return;
         }
         long sinceNanos = answeredNanos == null ? table.self().listedAtNanos() : answeredNanos;
         long leftNanos = sinceNanos + LIMIT_NANOS - environment.nanoTime();
-        boolean hasAll = !table.isAlone() && table.others(true).noneMatch(FirstView::isAwaited);
+        boolean hasAsked = wasReady || (roundsWithPeers == 2 && readiness.get().hasOtherSeeds());
+        boolean hasAll = hasAsked && table.others(true).noneMatch(FirstView::isAwaited);
         if (hasAll || leftNanos <= 0 || !hasSeeds()) {
             complete.complete();
         } else {

@@ -27,7 +27,7 @@ public final class HostlessServiceAddressUpdater {
     private final boolean staysAtHttp;
     private String current;
     private boolean isExplicit;
-    private boolean servesHttp;
+    private volatile boolean servesHttp;
 
     /**
      * Creates the address for a member that has just started.
@@ -58,7 +58,7 @@ public final class HostlessServiceAddressUpdater {
         return current;
     }
 
-    /** {@return whether the member has announced an HTTP address through this verticle} */
+    /** {@return whether the member has announced an HTTP address through this verticle} It can be called from any thread. */
     public boolean servesHttp() {
         return servesHttp;
     }

@@ -66,6 +66,10 @@ public final class ReadinessCheck {
                 : new Readiness(contact.ready(), contact.reason() + "; " + Health.describe(problems));
     }
 
+    boolean hasOtherSeeds() {
+        return !otherSeedNodes.isEmpty();
+    }
+
     /** {@return whether the node need not wait for a peer, or no longer} */
     boolean isReadyAlone(long nowNanos) {
         return otherSeedNodes.isEmpty()

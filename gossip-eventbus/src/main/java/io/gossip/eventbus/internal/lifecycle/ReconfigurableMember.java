@@ -4,7 +4,6 @@ package io.gossip.eventbus.internal.lifecycle;
 import io.gossip.common.internal.status.Health;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.ServiceInfo;
@@ -65,7 +64,7 @@ public final class ReconfigurableMember {
         this.currentOptions = options;
         environment = Environment.of(vertx);
         startNanos = environment.nanoTime();
-        firstView = new FirstView(vertx, node, () -> readinessCheck().isReadyAlone(environment.nanoTime()));
+        firstView = new FirstView(vertx, node, this::readinessCheck);
     }
 
     public GossipNode node() {
@@ -174,10 +173,8 @@ public final class ReconfigurableMember {
         keys.add(ServiceInfo.KEY);
         return node.withState(access -> {
                     keys.forEach(access::delete);
-                    access.setReserved(ReservedKeys.MESSAGES, Optional.empty());
-                    if (host.servesHttp()) { // otherwise, the address may be that of the admin server
-                        access.setReserved(ReservedKeys.HTTP, Optional.empty());
-                    }
+                    SharedKey.MESSAGES.write(access, this, Optional.empty());
+                    SharedKey.HTTP.write(access, this, Optional.empty());
                     return true;
                 })
                 .<Void>mapEmpty()

@@ -16,6 +16,8 @@ import io.gossip.core.engine.EngineStats.Traffic;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.wire.DecodeError;
+import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.ServiceProvider;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.Subscription;
 import io.gossip.transport.TransportHealth;
@@ -81,6 +83,7 @@ public final class NodeMeters {
      * @param stats the counters and gauges of the engine
      * @param counters the totals of the engine's counters
      * @param publications the number of publications so far
+     * @param services the providers of each service
      * @param phis the known phi values of live members, in ascending order
      * @param ready whether the node is ready
      * @param group the Raft roles that live members announce
@@ -89,10 +92,11 @@ public final class NodeMeters {
             EngineStats stats,
             Map<EngineCounter, Long> counters,
             long publications,
+            Map<String, List<ServiceProvider>> services,
             double[] phis,
             boolean ready,
             List<RaftGroupMembershipAnnouncement> group) {
-        public static Sample of(ClusterAccess access, long publications, boolean ready) {
+        public static Sample of(ClusterAccess access, ClusterPicture picture, boolean ready) {
             double[] phis = access.vitals().stream()
                     .filter(member -> member.state() == MemberState.LIVE)
                     .flatMapToDouble(member -> member.phi().stream())
@@ -102,7 +106,8 @@ public final class NodeMeters {
                     .flatMap(member -> access.getVersioned(member, ReservedKeys.GROUP).stream())
                     .flatMap(entry -> RaftGroupMembershipAnnouncement.read(entry.value()).stream())
                     .toList();
-            return new Sample(access.stats(), access.counters(), publications, phis, ready, group);
+            return new Sample(
+                    access.stats(), access.counters(), picture.sequence(), picture.services(), phis, ready, group);
         }
 
         /** Returns a quantile of phi by the nearest-rank method, or NaN if there are no values. */
@@ -215,6 +220,7 @@ public final class NodeMeters {
         counter("gossip.bad.cluster", "Handshakes between different clusters", EngineCounter.BAD_CLUSTERS);
         members();
         state();
+        services();
         counter(
                 "gossip.replies.limited",
                 "Replies truncated or withheld by the reply limit",
@@ -393,6 +399,22 @@ public final class NodeMeters {
                     Tag.of("share", name),
                     Tag.of("quantile", name)); // the older tag, which Prometheus reserves for summaries
         }
+    }
+
+    /** There is no tag for the name, because any member can invent names. */
+    private void services() {
+        gauge(
+                "gossip.services",
+                "Services that have a provider",
+                null,
+                it -> it.sample.services().size());
+        gauge(
+                "gossip.providers",
+                "Providers of all services",
+                null,
+                it -> it.sample.services().values().stream()
+                        .mapToInt(List::size)
+                        .sum());
     }
 
     private void state() {

@@ -12,7 +12,6 @@ import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ConsistentDirectory;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
@@ -35,6 +34,7 @@ import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.lifecycle.NoNodeException;
 import io.gossip.eventbus.internal.lifecycle.ReconfigurableMember;
+import io.gossip.eventbus.internal.lifecycle.SharedKey;
 import io.gossip.eventbus.internal.metrics.NodeMeters;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.transport.GossipNode;
@@ -191,7 +191,7 @@ public final class LocalGossipService implements GossipService {
     /** Samples the values for the meters. This also works after the node has left. */
     public NodeMeters.Sample sample(ClusterAccess access) {
         boolean ready = running.readiness(access.stats()).ready() && !local.hasLeft();
-        return NodeMeters.Sample.of(access, latest().sequence(), ready);
+        return NodeMeters.Sample.of(access, latest(), ready);
     }
 
     @Override
@@ -359,7 +359,7 @@ public final class LocalGossipService implements GossipService {
         Optional<HttpAddress> advertised = Optional.ofNullable(address);
         return call(running.host().toPersist(advertised), access -> {
             advertised.ifPresent(http -> ServiceArgumentChecks.httpAddress(http.toString()));
-            access.setReserved(ReservedKeys.HTTP, advertised.map(HttpAddress::toString));
+            SharedKey.HTTP.write(access, running, advertised.map(HttpAddress::toString));
             running.host().onHttpAddressChanged(access, advertised);
             return null;
         });
@@ -369,7 +369,7 @@ public final class LocalGossipService implements GossipService {
     @SuppressWarnings("deprecation")
     public Future<Void> serveMessages(@Nullable String advertisement) {
         return call(access -> {
-            access.setReserved(ReservedKeys.MESSAGES, Optional.ofNullable(advertisement));
+            SharedKey.MESSAGES.write(access, running, Optional.ofNullable(advertisement));
             return null;
         });
     }
@@ -387,7 +387,7 @@ public final class LocalGossipService implements GossipService {
                             "cannot leave, because the verticle did not start this node: close the node, or the Vert.x instance of its cluster manager"));
         }
         local.leave();
-        return node.close().recover(LocalGossipService::failed);
+        return offers.detach(node).transform(withdrawn -> node.close()).recover(LocalGossipService::failed);
     }
 
     private <T extends @Nullable Object> Future<T> call(Function<ClusterAccess, T> function) {

@@ -78,7 +78,11 @@ final class NodeRules {
                         "the member cannot persist its keys: " + error,
                         "check the free space, the permissions and the disk of its --data-dir. The member retries"
                                 + " automatically"));
-        if (!health.ready() && !health.superseded() && health.socketState().equals("open")) {
+        // After a response, the member only waits a second for its view, or has a problem with a finding of its own.
+        if (!health.ready()
+                && !health.answered()
+                && !health.superseded()
+                && health.socketState().equals("open")) {
             add(
                     "not_ready",
                     Level.WARNING,

@@ -5,6 +5,8 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.HttpAddress;
+import io.gossip.eventbus.Registration;
+import io.gossip.eventbus.internal.lifecycle.HttpServers;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.netty.util.NetUtil;
@@ -28,15 +30,24 @@ public final class HttpAddressAdvertiser {
     private final String boundHost;
     private final @Nullable String configured;
     private final boolean secure;
-    private boolean announced;
+    private final HttpServers servers;
+    private Registration listening = () -> {};
+    private @Nullable NodeIdentity announced;
     private String logged = "";
     private Future<Void> latest = Future.succeededFuture();
 
-    public HttpAddressAdvertiser(GossipService service, String boundHost, @Nullable String configured, boolean secure) {
+    public HttpAddressAdvertiser(
+            GossipService service, HttpServers servers, String boundHost, @Nullable String configured, boolean secure) {
         this.service = service;
+        this.servers = servers;
         this.boundHost = boundHost;
         this.configured = configured;
         this.secure = secure;
+    }
+
+    /** Makes the address available to a member that starts later, and to other servers that stop. */
+    public void listens(int port) {
+        listening = servers.add(self -> address(self, port).map(address -> new HttpAddress(address, secure)));
     }
 
     public void announce(NodeIdentity self, int port) {
@@ -52,7 +63,7 @@ public final class HttpAddressAdvertiser {
         if (address.isEmpty()) {
             return;
         }
-        announced = true;
+        announced = self;
         latest = service.serveHttp(new HttpAddress(address.get(), secure))
                 .onFailure(failure -> LOGGER.log(
                         System.Logger.Level.WARNING,
@@ -66,13 +77,15 @@ public final class HttpAddressAdvertiser {
         return latest.otherwiseEmpty();
     }
 
-    /** Withdraws the address. Completes when the node has done so, or after a short timeout if it has stopped. */
+    /** Withdraws the address in favour of any other server's. Completes when the node has done so, or after a short timeout if it has stopped. */
     public Future<Void> withdraw() {
-        if (!announced) {
+        listening.close();
+        NodeIdentity self = announced;
+        if (self == null) {
             return Future.succeededFuture();
         }
-        announced = false;
-        return service.serveHttp(null)
+        announced = null;
+        return servers.withLatest(self, survivor -> service.serveHttp(survivor.orElse(null)))
                 .timeout(WITHDRAWAL_SECONDS, TimeUnit.SECONDS)
                 .otherwiseEmpty();
     }
