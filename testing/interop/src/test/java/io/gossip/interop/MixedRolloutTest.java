@@ -3,8 +3,16 @@ package io.gossip.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.Offer;
+import io.gossip.eventbus.OfferOptions;
+import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Vertx;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -66,6 +74,55 @@ class MixedRolloutTest {
                     }
                 }
             }
+        }
+    }
+
+    @Test
+    void neitherAnEarlierReleaseNorRustDelaysTheEndOfAnOffer(InteropCluster cluster) throws Exception {
+        RustPeer peer = cluster.rust(new PeerOptions("rust", NetworkVariant.V0_IPV4));
+        String seed = peer.address().toString();
+        peer.set("address", seed);
+        rust.add(peer);
+        Vertx vertx = Vertx.vertx();
+        cluster.onClose(() -> Waiting.result(vertx.close()));
+        String address = "127.0.0.1:" + FreePorts.next();
+        GossipVerticle provider = new GossipVerticle(new GossipOptions()
+                .setInitialKeyValues(Map.of("address", address))
+                .setNode(new GossipNodeOptions()
+                        .setClusterId("interop")
+                        .setListenAddress(address)
+                        .addSeedNode(seed)
+                        .setGossipIntervalMillis(200)
+                        .setPhiThreshold(1_000)));
+        Waiting.result(vertx.deployVerticle(provider));
+        GossipNode node = provider.node();
+        members.put(
+                address,
+                Map.entry(
+                        () -> ReleaseMembers.addressesOfLive(ObservedCluster.of(Waiting.result(node.snapshot()))),
+                        () -> {}));
+        ServiceRegistry services = ServiceRegistry.create(vertx);
+        Offer first = Waiting.result(
+                services.offer("orders", 80, new OfferOptions().putMetadata("notes", "ü".repeat(7_000))));
+        Offer second = Waiting.result(services.offer("stock", 81));
+
+        try (URLClassLoader loader = releaseLoader();
+                AutoCloseable earlier = loader.loadClass(ReleaseMembers.class.getName())
+                        .asSubclass(AutoCloseable.class)
+                        .getConstructor()
+                        .newInstance()) {
+            start(earlier, seed);
+            awaitAgreement();
+            long version = Waiting.result(node.withState(access -> access.set("after", "the offers")))
+                    .version();
+            assertThat(Waiting.result(node.awaitKnown(version, Set.of(), InteropCluster.TIMEOUT)))
+                    .isEmpty();
+
+            Waiting.result(first.withdraw()); // fails at the limit
+            awaitAgreement();
+            peer.kill(); // it stays live here but sends no digest, as in a large cluster
+            Waiting.result(second.withdraw());
+            assertThat(Waiting.result(node.liveNodes())).hasSize(3);
         }
     }
 
