@@ -3,6 +3,7 @@ package io.gossip.transport.internal.peer;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.vertx.ConnectFailure;
 import io.gossip.transport.internal.vertx.Sockets;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.gossip.transport.tls.ConnectionSecurity;
@@ -13,11 +14,9 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -186,14 +185,8 @@ final class NettyPeerPortConnection extends SimpleChannelInboundHandler<ByteBuf>
         if (failure == null && connected != null) {
             connected.writeAndFlush(greeting(purpose));
         } else {
-            end(isConnectionRefused(failure) ? End.REFUSED : End.FAILED);
+            end(ConnectFailure.of(failure) == ConnectFailure.REFUSED ? End.REFUSED : End.FAILED);
         }
-    }
-
-    // The message is localized, so only the type can be used. The JDK also uses this type for the system's connect
-    // timeout, but the timeout of PeerPortConnectionManager expires first.
-    static boolean isConnectionRefused(@Nullable Throwable failure) {
-        return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 
     @Override

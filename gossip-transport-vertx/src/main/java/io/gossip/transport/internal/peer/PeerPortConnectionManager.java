@@ -4,12 +4,12 @@ package io.gossip.transport.internal.peer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.vertx.ConnectFailure;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -17,7 +17,6 @@ import io.netty.channel.ChannelOption;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -241,9 +240,8 @@ public final class PeerPortConnectionManager implements PeerPortConnectionHandle
             if (attempt.isSuccess()) {
                 attempt.channel().close();
             }
-            boolean lacksResources =
-                    attempt.cause() instanceof BindException || attempt.cause() instanceof ChannelException;
-            if (attempt.isSuccess() || NettyPeerPortConnection.isConnectionRefused(attempt.cause()) || lacksResources) {
+            ConnectFailure failure = ConnectFailure.of(attempt.cause());
+            if (attempt.isSuccess() || failure == ConnectFailure.REFUSED || failure == ConnectFailure.NO_RESOURCES) {
                 context.runOnContext(ignored -> notSilent.accept(attempt.isSuccess()));
             }
         });
