@@ -44,6 +44,7 @@ public final class HiccupMember {
     // These are confined to the context.
     private final Map<Integer, Map<String, Long>> figures = new HashMap<>();
     private final Set<String> received = new HashSet<>();
+    private final Map<String, Long> latestRounds = new HashMap<>();
     private TimerHandle timer = TimerHandle.NONE;
 
     private HiccupMember(Vertx vertx, ClusterManager manager, int self) {
@@ -157,6 +158,10 @@ public final class HiccupMember {
                 received.add(message.address() + " " + message.body()) ? "from " + fields[1] : "duplicates",
                 1L,
                 Long::sum);
+        long round = Long.parseLong(fields[3]);
+        if (round < latestRounds.merge(message.address() + " " + fields[0] + " " + fields[1], round, Math::max)) {
+            own.merge("reordered", 1L, Long::sum);
+        }
         own.merge("slowest messages", System.currentTimeMillis() - Long.parseLong(fields[2]), Math::max);
     }
 }

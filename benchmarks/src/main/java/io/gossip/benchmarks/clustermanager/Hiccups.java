@@ -4,19 +4,24 @@ package io.gossip.benchmarks.clustermanager;
 import io.gossip.testkit.ChildProcess;
 import io.gossip.testkit.Cluster;
 import io.gossip.testkit.Network;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a {@link HiccupMember} through pauses, outages and the loss of the leader's machine, on gossip and on Hazelcast, and prints a
- * Markdown table. Each system has a second cluster, in which the affected member holds a lock. All four run at once, for about five
- * minutes. It needs root. {@code GOSSIP_DEFAULTS} selects other defaults than 0.7.
+ * Markdown table. Each system has a second cluster, in which the affected member holds a lock. A fifth is gossip with a shared secret. All run at
+ * once, for about five minutes. It needs root. {@code GOSSIP_DEFAULTS} selects other defaults than 0.7.
  */
 public final class Hiccups {
     /** Longer than the failure detection of both systems. Whatever is still open then counts as failed or lost. */
@@ -63,36 +68,47 @@ public final class Hiccups {
      *
      * @param args none
      * @throws ExecutionException if a cluster has not formed, or has delivered a message twice
+     * @throws IOException if the secret cannot be written
      * @throws InterruptedException if the thread is interrupted
      */
-    public static void main(String[] args) throws ExecutionException, InterruptedException {
-        Phaser started = new Phaser(4);
-        var gossip = begin(ManagerUnderTest.GOSSIP, false, started);
-        var gossipHolder = begin(ManagerUnderTest.GOSSIP, true, started);
-        var hazelcast = begin(ManagerUnderTest.HAZELCAST, false, started);
-        var hazelcastHolder = begin(ManagerUnderTest.HAZELCAST, true, started);
+    public static void main(String[] args) throws ExecutionException, IOException, InterruptedException {
+        Path secret = Files.createTempFile("hiccups", ".secret");
+        secret.toFile().deleteOnExit();
+        Files.writeString(secret, UUID.randomUUID().toString());
+        Phaser started = new Phaser(5);
+        var gossip = begin(ManagerUnderTest.GOSSIP, false, null, started);
+        var gossipHolder = begin(ManagerUnderTest.GOSSIP, true, null, started);
+        var gossipSecret = begin(ManagerUnderTest.GOSSIP, false, secret, started);
+        var hazelcast = begin(ManagerUnderTest.HAZELCAST, false, null, started);
+        var hazelcastHolder = begin(ManagerUnderTest.HAZELCAST, true, null, started);
         System.out.println(
-                "| fault | system | failed operations | lost messages | slowest operation, s | slowest message, s"
+                "| fault | system | failed operations | lost messages | reordered messages | slowest operation, s | slowest message, s"
                         + " | failed requests, three consumers | failed requests, one consumer | failed operations with a lock |");
-        System.out.println("|" + " --- |".repeat(9));
+        System.out.println("|" + " --- |".repeat(10));
         for (int i = 0; i < FAULTS.size(); i++) {
             String label = FAULTS.get(i).label();
             System.out.printf(
                     "| %s | gossip | %s | %s |%n",
                     label, gossip.get().get(i), gossipHolder.get().get(i));
             System.out.printf(
+                    "| %s | gossip with a secret | %s | – |%n",
+                    label, gossipSecret.get().get(i));
+            System.out.printf(
                     "| %s | Hazelcast | %s | %s |%n",
                     label, hazelcast.get().get(i), hazelcastHolder.get().get(i));
         }
     }
 
-    private static FutureTask<List<String>> begin(ManagerUnderTest system, boolean holdsLock, Phaser started) {
-        String name = system.name().toLowerCase(Locale.ROOT) + (holdsLock ? "-holder" : "");
+    private static FutureTask<List<String>> begin(
+            ManagerUnderTest system, boolean holdsLock, @Nullable Path secret, Phaser started) {
+        String name = system.name().toLowerCase(Locale.ROOT)
+                + (holdsLock ? "-holder" : "")
+                + (secret == null ? "" : "-secret");
         FutureTask<List<String>> task = new FutureTask<>(() -> {
             try (Network network = Network.switched();
                     Cluster<MemberDriver> cluster = new Cluster<>("hiccups", name)) {
                 for (int host = 0; host < HiccupMember.MEMBERS; host++) {
-                    start(system, cluster, network, host).awaitReady();
+                    start(system, secret, cluster, network, host).awaitReady();
                 }
                 started.arriveAndAwaitAdvance();
                 return new Hiccups(network, cluster.all(), holdsLock).run(name);
@@ -107,8 +123,8 @@ public final class Hiccups {
     }
 
     private static MemberDriver start(
-            ManagerUnderTest system, Cluster<MemberDriver> cluster, Network network, int host) {
-        List<String> options = List.of(
+            ManagerUnderTest system, @Nullable Path secret, Cluster<MemberDriver> cluster, Network network, int host) {
+        List<String> options = new ArrayList<>(List.of(
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
                 DataMember.COMMON_POOL,
@@ -116,7 +132,10 @@ public final class Hiccups {
                 "-Dgossip.expected-members=" + HiccupMember.MEMBERS,
                 "-Dgossip.node-id=" + host,
                 "-cp",
-                System.getProperty("java.class.path"));
+                System.getProperty("java.class.path")));
+        if (secret != null) {
+            options.add("-Dgossip.secret-file=" + secret);
+        }
         String address = network.address(host);
         // Linux can divide the CPU among sessions. Each member then has an equal share, however many threads the others
         // run.
@@ -169,6 +188,7 @@ public final class Hiccups {
                         " | ",
                         operations,
                         cell(affected, group -> String.valueOf(missingMessages(group))),
+                        cell(affected, group -> String.valueOf(sum(group, "reordered"))),
                         cell(affected, group -> slowest(group, "operations")),
                         cell(affected, group -> slowest(group, "messages")),
                         cell(affected, group -> failed(group, "shared requests")),
