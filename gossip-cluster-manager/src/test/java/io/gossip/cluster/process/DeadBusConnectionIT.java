@@ -4,6 +4,8 @@ package io.gossip.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.common.internal.status.Health;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
@@ -34,6 +36,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -151,6 +154,45 @@ class DeadBusConnectionIT {
                 }))
                 .await();
         return hasStalled.get();
+    }
+
+    /** Some messages are behind Vert.x's ping, so the old connection needs a ping of its own. */
+    @Test
+    void aNewConnectionWaitsUntilTheOldOneHasDeliveredItsMessages() {
+        options.setKeepMessages(true).setNodeLeftDelay(Duration.ofMinutes(1));
+        Vertx sender = start();
+        Vertx consumer = start();
+        putBehindRelay(GossipClusterManager.of(consumer));
+        List<Integer> received = new CopyOnWriteArrayList<>();
+        consumer.eventBus()
+                .consumer("work", message -> message.reply("!"))
+                .completion()
+                .await();
+        consumer.eventBus()
+                .<Integer>consumer("prices", message -> received.add(message.body()))
+                .completion()
+                .await();
+        awaitReply(sender);
+        // Without the outage, a stall here would make the ping overdue, and a spare socket would take over.
+        Promise<Void> outageEnded = Promise.promise();
+        outage = outageEnded.future();
+        relayed.forEach(NetSocket::pause);
+        AtomicInteger sent = new AtomicInteger();
+        var node = Objects.requireNonNull(GossipClusterManager.of(sender).node());
+
+        Waiting.until(
+                () -> {
+                    sender.eventBus().send("prices", sent.getAndIncrement());
+                    return Health.problems(node).stream().anyMatch(problem -> problem.kind() == Kind.BUS_STALLED);
+                },
+                () -> "no stall is reported");
+        sender.eventBus().send("prices", sent.getAndIncrement());
+        outageEnded.complete();
+        Waiting.until(() -> relayed.size() > 1, () -> "no probe has connected");
+        relayed.forEach(NetSocket::resume);
+
+        Waiting.until(() -> received.size() == sent.get(), received::toString);
+        assertThat(received).isSorted();
     }
 
     private static void block(Duration time) {

@@ -70,11 +70,16 @@ final class TrustingApplication {
     }
 
     private Future<Void> consume(Vertx vertx, String address, String stream) {
+        int[] latest = new int[members.size()];
         return vertx.eventBus()
-                .consumer(
-                        address,
-                        message ->
-                                require(undelivered.remove(stream + " " + message.body()), "a duplicate in " + stream))
+                .<String>consumer(address, message -> {
+                    require(undelivered.remove(stream + " " + message.body()), "a duplicate in " + stream);
+                    String[] id = message.body().split("/", -1);
+                    int sender = Integer.parseInt(id[0]);
+                    int round = Integer.parseInt(id[1]);
+                    require(round >= latest[sender], message.body() + " was overtaken in " + stream);
+                    latest[sender] = round;
+                })
                 .completion();
     }
 
@@ -147,7 +152,7 @@ final class TrustingApplication {
                 Duration.ofNanos(fleet.simulation.random("offset").nextInt(50_000, 600_000)));
     }
 
-    /** Checks that every operation and message took effect exactly once. Messages may be reordered. */
+    /** Checks that every operation and message took effect exactly once, and each sender's messages in order. */
     void stopAndCheck() {
         isStopped = true;
         fleet.simulation.runUntil(() -> unfinished == 0 && undelivered.isEmpty(), ofSeconds(125));

@@ -219,6 +219,11 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     }
 
     @Override
+    public boolean keepsOrder() {
+        return keepsMessages && roster.hasDelay();
+    }
+
+    @Override
     public boolean isListed(String nodeId) {
         return roster.nodeIds().contains(nodeId);
     }

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
  * Decides when the event bus connection to a member is stale and must be replaced.
  *
  * <p>TCP doubles its retransmission timeout after each failure. A connection that has survived a network partition can
- * therefore stay silent for as long again, although gossip already reports the member as live.
+ * therefore stay silent for as long again, although gossip already reports the member as live. A firewall may also have
+ * forgotten it. Under {@code keep-messages}, the new connection waits for the messages of the old one.
  *
  * <p>Replies use the other member's connection, and that member may not have noticed the partition. A member that sees
  * another one return therefore writes a key that asks it to reconnect too.

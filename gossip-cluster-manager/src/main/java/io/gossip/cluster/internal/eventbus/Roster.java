@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * listed for {@code node-left-delay} after it was declared dead, and its return causes no event. The wait ends as soon as the member
  * table finds it {@linkplain Member#isProbablyGone pointless}. Keyed routing and barriers must not wait, and use the reachable members instead.
  *
- * <p><b>Threads:</b> confined to the context of the node, except for {@link #nodeIds} and {@link #listener}.
+ * <p><b>Threads:</b> confined to the context of the node, except for {@link #nodeIds}, {@link #hasDelay} and {@link #listener}.
  */
 public final class Roster {
     /** The delay runs in steps, so that a pause of this member, in which it cannot hear the other, does not use it up. */
@@ -60,6 +60,10 @@ public final class Roster {
      */
     public boolean answersFor(String nodeId) {
         return delayMillis == 0 || nodeIds.contains(nodeId);
+    }
+
+    boolean hasDelay() {
+        return delayMillis > 0;
     }
 
     void listener(NodeListener value) {

@@ -247,6 +247,7 @@ public final class ClusterManagerRuntime {
         events.forEach(staleConnections::changed);
         maps.changed(events);
         members.changed(events);
+        busConnections.reviewDrains();
         acknowledgeJoins();
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@code send} and {@code request} choose a silent, stalled, paused or refilling member only if no other has a consumer, while publications still go to it.
+ * Makes {@code send} and {@code request} choose a silent, stalled, paused or refilling member, or one whose connection drains, only if no other has a consumer, while publications still go to it.
  * Vert.x takes both from one list of consumers, so this class wraps the private node selector of the bus. It uses a proxy, because
  * Vert.x does not export that interface.
  *

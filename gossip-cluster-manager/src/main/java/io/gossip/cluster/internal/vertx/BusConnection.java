@@ -23,6 +23,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * message is written twice.
  *
  * <p>Under {@code keep-messages}, a {@link PatientDialer} gets the socket, and no connection runs out of time while its member is silent.
+ * A retired connection then also {@linkplain Drains drains} before its successor connects. At most one ping is ever unanswered.
  *
  * <p><b>Threads:</b> thread-safe. The fields that are not volatile are confined to the context.
  */
@@ -59,16 +61,14 @@ final class BusConnection {
     /** Vert.x closes the bus before the member hands over its data, so a slow member must not delay that for long. */
     private static final long SHUTDOWN_MILLIS = 10_000;
 
+    /** The same for a connection that has waited for its predecessor until the shutdown, and has no socket yet. */
+    private static final long LAST_DIAL_MILLIS = 2_000;
+
     /** A ping that is later than this shows a stall. */
     private static final long OVERDUE_MILLIS = 500;
 
     /** Vert.x encodes into buffers of at least 1 KiB that grow by doubling. A queue of this size keeps exact copies, and no bodies. */
     private static final long COMPACT_BYTES = 256 * 1024;
-
-    /** A frame begins with its length, the protocol version and the id of its codec. */
-    private static final int CODEC_OFFSET = 5;
-
-    private static final byte PING_CODEC = 1;
 
     private enum State {
         IN_USE,
@@ -87,6 +87,8 @@ final class BusConnection {
     private final Supplier<Future<NetSocket>> dialer;
     private final SocketWriter writer = new SocketWriter();
     private final Promise<Void> closed;
+    private final Promise<Void> drained = Promise.promise();
+    private final AtomicLong messages = new AtomicLong();
     private volatile String member = UNKNOWN_MEMBER;
     private volatile Handler<Buffer> holder = pong -> {};
     private volatile boolean awaitsPong;
@@ -97,6 +99,17 @@ final class BusConnection {
     /** Whether only {@code keep-messages} has prevented an abort. A shutdown does not wait for such a connection. */
     private volatile boolean isInOvertime;
 
+    /** From the beginning of a drain, the connection decides when to ping, and answers Vert.x's pings itself. */
+    private volatile boolean ownsPings;
+
+    /** Completes when the predecessors have drained. */
+    private Future<?> turn = Future.succeededFuture();
+
+    /** How many {@link #messages} precede the last ping, and the last one that was answered. */
+    private long pingedMessages;
+
+    private long confirmedMessages;
+    private boolean isOwnPing;
     private boolean wasMemberSilent;
     private @Nullable SpareSocket spare;
     private State state = State.IN_USE;
@@ -152,7 +165,7 @@ final class BusConnection {
             return dial();
         }
         PatientDialer patient = new PatientDialer(
-                context, this::monotonicMillis, recipients, member, this::dialOnce, this::attemptFailed);
+                context, this::monotonicMillis, recipients, member, turn, this::dialOnce, this::attemptFailed);
         patientDialer = patient;
         closed().onComplete(ended -> patient.cancel());
         return patient.start();
@@ -168,7 +181,9 @@ final class BusConnection {
             case "write" -> forVertx(write((Buffer) arguments[0]));
             case "handler" -> {
                 holder = (Handler<Buffer>) arguments[0];
-                member = client.memberOf(holder);
+                String recipient = client.memberOf(holder);
+                turn = client.drains().ended(recipient); // before it can be retired, or it would wait for itself
+                member = recipient;
                 account.allowBursts(client.dropsBodies() && !backlog.wasSilent(member) && !isMemberSilent());
                 yield proxy;
             }
@@ -220,7 +235,7 @@ final class BusConnection {
     }
 
     private Future<Void> write(Buffer frame) {
-        if (frame.getByte(CODEC_OFFSET) == PING_CODEC) {
+        if (Pings.isPing(frame)) {
             return ping(frame);
         }
         if (isPingOverdue()) {
@@ -233,17 +248,19 @@ final class BusConnection {
             // would keep the message until then, without a limit.
             return Future.failedFuture(new ReplyException(ReplyFailure.ERROR, backlog.rejected(member)));
         }
-        return writer.write(isBehind ? Buffer.buffer(length).appendBuffer(frame) : frame)
-                .onComplete((written, failure) -> {
-                    lastTrafficMillis = monotonicMillis();
-                    account.remove(length);
-                    writer.countWrite();
-                });
+        Future<Void> result = writer.write(isBehind ? Buffer.buffer(length).appendBuffer(frame) : frame);
+        messages.incrementAndGet(); // afterwards, so that no ping is taken to follow a message that it precedes
+        return result.onComplete((written, failure) -> {
+            lastTrafficMillis = monotonicMillis();
+            account.remove(length);
+            writer.countWrite();
+        });
     }
 
     /** A socket with queued messages is never replaced, because later ones would overtake them. */
     private boolean isPingOverdue() {
         return !awaitsPong
+                && !ownsPings
                 && !writer.isHeld()
                 && account.bytes() == 0
                 && monotonicMillis() - lastTrafficMillis - OVERDUE_MILLIS > pingMillis;
@@ -257,6 +274,10 @@ final class BusConnection {
     }
 
     private Future<Void> ping(Buffer frame) {
+        if (ownsPings && !writer.isHeld()) { // a hold needs this ping to end
+            holder.handle(Pings.pong());
+            return Future.succeededFuture();
+        }
         lastPing = frame.copy();
         synchronized (this) {
             holdIfPingOverdue();
@@ -265,6 +286,7 @@ final class BusConnection {
         context.runOnContext(now -> watch());
         NetSocket socket = writer.socket();
         if (socket == null || !writer.isHeld() || state == State.CLOSED) {
+            pingedMessages = messages.get();
             return writer.write(frame);
         }
         spare = new SpareSocket(context, this::monotonicMillis, dial(), frame.copy());
@@ -283,7 +305,11 @@ final class BusConnection {
         account.allowBursts(client.dropsBodies());
         silentMillis = 0;
         client.stalled().remove(member);
-        holder.handle(pong);
+        confirmedMessages = pingedMessages;
+        if (!isOwnPing) {
+            holder.handle(pong);
+        }
+        drain();
     }
 
     private Future<NetSocket> dialOnce() {
@@ -377,14 +403,62 @@ final class BusConnection {
 
     /** Makes new messages use another connection, and closes this one when it has delivered its own. */
     private void retire() {
+        if (keepsOrder()) {
+            beginDrain();
+        }
         client.forget(member, holder);
         advanceTo(State.RETIRED);
+    }
+
+    private boolean keepsOrder() {
+        return client.recipients().keepsOrder() && client.recipients().isListed(member);
+    }
+
+    private synchronized void beginDrain() {
+        if (!ownsPings) {
+            ownsPings = true;
+            client.drains().add(member, drained.future());
+        }
+    }
+
+    private boolean isDraining() {
+        return ownsPings && !drained.future().isComplete();
+    }
+
+    /** Lets a drain proceed before the next tick. */
+    void reviewDrain() {
+        if (isDraining()) {
+            context.runOnContext(now -> drain());
+        }
+    }
+
+    /** A silent member gets no ping. If the messages arrived before the outage, only that ping would make TCP back off. */
+    private void drain() {
+        if (state == State.IN_USE || !isDraining()) {
+            return;
+        }
+        boolean isSilent = isMemberSilent();
+        if (!keepsOrder() || (!isSilent && confirmedMessages == messages.get())) {
+            drained.complete();
+        } else if (silentMillis >= Drains.MAX_MILLIS) {
+            if (!isSilent && !backlog.wasSilent(member)) {
+                backlog.silent(member);
+            }
+            drained.complete();
+        } else if (!isSilent && !awaitsPong && !writer.isHeld()) {
+            awaitsPong = true;
+            isOwnPing = true;
+            pingedMessages = messages.get();
+            writer.write(Pings.ping());
+        }
     }
 
     /** Completes when the queued messages have been written or have failed. Closing the client would discard them. */
     Future<Void> shutDown() {
         advanceTo(State.SHUTTING_DOWN);
-        return account.bytes() == 0 || writer.socket() == null || isInOvertime
+        PatientDialer patient = patientDialer;
+        boolean canDeliver = writer.socket() != null || (patient != null && patient.wasQueuedLast());
+        return account.bytes() == 0 || !canDeliver || isInOvertime
                 ? Future.succeededFuture()
                 : CloseSteps.track(context, closed());
     }
@@ -416,7 +490,7 @@ final class BusConnection {
             writer.forgetPosition();
             return;
         }
-        silentMillis = writer.hasAdvanced() ? 0 : silentMillis + elapsedMillis;
+        silentMillis = writer.hasAdvanced() || !turn.isComplete() ? 0 : silentMillis + elapsedMillis;
         shutdownMillis += state == State.SHUTTING_DOWN ? elapsedMillis : 0;
         NetSocket socket = writer.socket();
         if (isMemberSilent()) {
@@ -427,12 +501,14 @@ final class BusConnection {
             backlog.silent(member);
             reportStall();
             retire();
+            reviewDrain();
         }
+        drain();
         boolean isOutOfTime = isOutOfTime();
         isInOvertime = isOutOfTime && awaitsMember();
         if ((isOutOfTime && !isInOvertime) || hasMemberLeft()) {
             abort();
-        } else if (socket != null && account.bytes() == 0 && !awaitsPong) {
+        } else if (socket != null && account.bytes() == 0 && !awaitsPong && !isDraining()) {
             socket.close(); // a pong to a closed socket would reset it, and discard the messages behind the ping
         }
         watch();
@@ -449,7 +525,7 @@ final class BusConnection {
 
     private boolean isOutOfTime() {
         if (state == State.SHUTTING_DOWN) {
-            return shutdownMillis >= SHUTDOWN_MILLIS;
+            return shutdownMillis >= (writer.socket() == null ? LAST_DIAL_MILLIS : SHUTDOWN_MILLIS);
         }
         long overdueMillis = silentMillis - pingReplyMillis;
         if (account.bytes() == 0) {
@@ -481,6 +557,7 @@ final class BusConnection {
             cancelSpare();
             closed.complete(); // first, so that a sender that retries at once gets a new connection
             writer.fail(cause);
+            drained.tryComplete();
         }
     }
 }

@@ -38,6 +38,7 @@ public final class BusConnections {
     private final BusBacklog backlog;
     private final Recipients recipients;
     private final StalledMembers stalled;
+    private final Drains drains = new Drains();
     private final RateLimitedLog warnings;
     private final List<BusConnection> open = new CopyOnWriteArrayList<>();
     private volatile @Nullable Client installed;
@@ -60,7 +61,8 @@ public final class BusConnections {
 
     /** {@return views of the members that requests should avoid, the worst choice first} */
     List<Set<String>> avoided() {
-        return List.of(recipients.silent(), stalled.nodeIds(), recipients.paused(), recipients.refilling());
+        return List.of(
+                recipients.silent(), stalled.nodeIds(), drains.nodeIds(), recipients.paused(), recipients.refilling());
     }
 
     /** {@return the socket for the bus} Each call of the dialer opens a real one to the same address. */
@@ -95,6 +97,13 @@ public final class BusConnections {
     public void reconnect(String nodeId) {
         stalled.remove(nodeId);
         open.stream().filter(connection -> connection.member().equals(nodeId)).forEach(BusConnection::reconnect);
+    }
+
+    /** Lets the drains proceed. Call it once the {@link Recipients} know of the change that has caused a {@link #reconnect}. */
+    public void reviewDrains() {
+        if (!drains.nodeIds().isEmpty()) {
+            open.forEach(BusConnection::reviewDrain);
+        }
     }
 
     /**
@@ -165,6 +174,10 @@ public final class BusConnections {
 
         StalledMembers stalled() {
             return stalled;
+        }
+
+        Drains drains() {
+            return drains;
         }
 
         void logConnectFailure(String member, Throwable cause) {

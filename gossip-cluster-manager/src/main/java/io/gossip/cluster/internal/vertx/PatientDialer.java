@@ -2,15 +2,13 @@
 package io.gossip.cluster.internal.vertx;
 
 import io.gossip.transport.internal.timer.ExponentialBackoff;
-import io.netty.channel.ConnectTimeoutException;
+import io.gossip.transport.internal.vertx.ConnectFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetSocket;
-import java.net.ConnectException;
-import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -24,7 +22,10 @@ import java.util.function.Supplier;
  * outage, or reach the next owner of the address. An attempt that the network fails is repeated, because an outage begins before it is
  * detected. A prompt refusal is final. The connection limits the wait for a member that stays live.
  *
- * <p><b>Threads:</b> confined to the context.
+ * <p>The first attempt waits for the connection's turn, when its predecessors have {@linkplain Drains drained}. A socket that waited
+ * instead would be idle, and a firewall might forget it too. A closing member cannot wait, and prefers a wrong order to a loss.
+ *
+ * <p><b>Threads:</b> confined to the context, except for {@link #wasQueuedLast}.
  */
 final class PatientDialer {
     private static final long FIRST_RETRY_MILLIS = 100;
@@ -35,6 +36,7 @@ final class PatientDialer {
 
     private enum State {
         DUE,
+        QUEUED,
         DIALING,
         BACKING_OFF
     }
@@ -43,6 +45,7 @@ final class PatientDialer {
     private final LongSupplier monotonicMillis;
     private final Recipients recipients;
     private final String member;
+    private final Future<?> turn;
     private final Supplier<Future<NetSocket>> dialer;
     private final Consumer<Throwable> onRetry;
     private final Promise<NetSocket> result = Promise.promise();
@@ -52,18 +55,21 @@ final class PatientDialer {
     private long attempt;
 
     private State state = State.DUE;
+    private volatile boolean wasQueuedLast;
 
     PatientDialer(
             ContextInternal context,
             LongSupplier monotonicMillis,
             Recipients recipients,
             String member,
+            Future<?> turn,
             Supplier<Future<NetSocket>> dialer,
             Consumer<Throwable> onRetry) {
         this.context = context;
         this.monotonicMillis = monotonicMillis;
         this.recipients = recipients;
         this.member = member;
+        this.turn = turn;
         this.dialer = dialer;
         this.onRetry = onRetry;
     }
@@ -72,6 +78,9 @@ final class PatientDialer {
     Future<NetSocket> start() {
         Runnable unobserve = recipients.observe(() -> context.runOnContext(now -> step()));
         result.future().onComplete(ended -> unobserve.run());
+        if (!turn.isComplete()) {
+            turn.onComplete(ended -> context.runOnContext(now -> step()));
+        }
         step();
         return result.future();
     }
@@ -84,7 +93,13 @@ final class PatientDialer {
 
     private void abandon() {
         attempt++;
+        wasQueuedLast = false;
         state = State.DUE;
+    }
+
+    /** {@return whether it waits only for its turn, or makes the first attempt after that} */
+    boolean wasQueuedLast() {
+        return wasQueuedLast;
     }
 
     void cancel() {
@@ -92,8 +107,14 @@ final class PatientDialer {
     }
 
     private void step() {
-        if (review() && state == State.DUE) {
+        if (!review() || (state != State.DUE && state != State.QUEUED)) {
+            return;
+        }
+        if (turn.isComplete() || !recipients.keepsMessages()) {
             dial();
+        } else {
+            state = State.QUEUED;
+            wasQueuedLast = true;
         }
     }
 
@@ -105,7 +126,7 @@ final class PatientDialer {
         }
         if (!recipients.isListed(member)) {
             giveUp("it has left the cluster");
-        } else if (state != State.DIALING && !recipients.keepsMessages()) {
+        } else if (state != State.DIALING && state != State.QUEUED && !recipients.keepsMessages()) {
             giveUp("this member is closing");
         }
         return !result.future().isComplete();
@@ -127,7 +148,7 @@ final class PatientDialer {
                     socket.close();
                 }
             } else if (failure != null
-                    && (isUnreachable(failure) || monotonicMillis.getAsLong() - startMillis > PROMPT_MILLIS)) {
+                    && (isTransient(failure) || monotonicMillis.getAsLong() - startMillis > PROMPT_MILLIS)) {
                 state = State.BACKING_OFF;
                 context.setTimer(backoff.nextMillis(), timer -> {
                     if (own == attempt) {
@@ -142,9 +163,10 @@ final class PatientDialer {
         });
     }
 
-    /** A refusal is a {@link ConnectException}, and a missing route is any other {@link SocketException}. */
-    private static boolean isUnreachable(Throwable failure) {
-        return failure instanceof ConnectTimeoutException
-                || (failure instanceof SocketException && !(failure instanceof ConnectException));
+    private static boolean isTransient(Throwable failure) {
+        return switch (ConnectFailure.of(failure)) {
+            case UNREACHABLE, NO_RESOURCES -> true;
+            case REFUSED, OTHER -> false;
+        };
     }
 }

@@ -8,6 +8,9 @@ public interface Recipients {
     /** {@return whether {@code keep-messages} applies} It ceases to when this member begins to close. */
     boolean keepsMessages();
 
+    /** {@return whether a new connection waits for the one that it replaces} With {@code node-left-delay=0}, no member is waited for. */
+    boolean keepsOrder();
+
     /** {@return whether {@code getNodes()} lists a member} */
     boolean isListed(String nodeId);
 

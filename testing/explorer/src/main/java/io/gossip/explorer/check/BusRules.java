@@ -42,7 +42,7 @@ final class BusRules {
                     owed.forEach(consumer -> verdict.judge(
                             receivers.contains(consumer),
                             Harm.FAILURE,
-                            forLink(message, consumer.life, exemptions),
+                            forLink(message, consumer, exemptions),
                             () -> message + ", but not " + consumer));
                 } else if (!owed.isEmpty()) {
                     boolean hasArrived =
@@ -63,7 +63,7 @@ final class BusRules {
         return verdict;
     }
 
-    /** After a fault, a retired connection may deliver its messages after those of its successor. */
+    /** After a fault, a retired connection may deliver its messages after those of its successor, unless {@code keep-messages} covers that fault. */
     static Verdict checkOrder(History history, Exemptions exemptions) {
         Verdict verdict = new Verdict();
         for (Subscription consumer : history.subscriptions) {
@@ -75,8 +75,15 @@ final class BusRules {
                         highest == arrival.number(),
                         Harm.BROKEN_INVARIANT,
                         Reason.CUT_OFF.when(exemptions
-                                .faults()
-                                .isBroken(message.life, consumer.life, message.sent, arrival.time(), fault -> true)),
+                                        .faults()
+                                        .isBroken(
+                                                message.life,
+                                                consumer.life,
+                                                message.sent,
+                                                arrival.time(),
+                                                fault -> true)
+                                && !exemptions.bus.isOrderOwed(
+                                        message.life, consumer.life, message.sent, arrival.time())),
                         () -> message + ", but at " + consumer.life + " only after " + history.messages.get(highest));
             }
         }
@@ -99,14 +106,18 @@ final class BusRules {
                         && life.ended <= message.sent
                         && exemptions.faults().areConnected(message.life, life, life.leaving, life.ended));
         return stays(consumer, message) || isKnownToBeGone
-                ? forLink(message, life, exemptions)
+                ? forLink(message, consumer, exemptions)
                 : Reason.MEMBERS_CHANGED;
     }
 
-    private static @Nullable Reason forLink(BusMessage message, Life receiver, Exemptions exemptions) {
+    private static @Nullable Reason forLink(BusMessage message, Subscription consumer, Exemptions exemptions) {
+        Life receiver = consumer.life;
         double due = message.sent + TRANSIT_MILLIS;
         if (exemptions.faults().isBroken(message.life, receiver, message.sent, due, fault -> true)) {
             return Reason.CUT_OFF;
+        }
+        if (exemptions.bus.mayMiss(message, consumer)) {
+            return Reason.BEHIND_OLD_CONNECTION;
         }
         return exemptions.joins.areStrangers(message.life, receiver, message.sent)
                 ? Reason.STRANGERS

@@ -37,7 +37,7 @@ public enum Checker {
     RECOVERY,
     /** A plain message arrives at most once, and over a working link exactly once, while consumers come and go. */
     EVENT_BUS,
-    /** Over a working link, a consumer gets the plain messages of one sender in their order. */
+    /** Over a working link, a consumer gets the plain messages of one sender in their order. With {@code keep-messages}, also through a pause, an outage or a cut link of up to 30 s. */
     BUS_ORDER,
     /** A member that pauses for less than the sender's {@code pause-timeout} gets every publication. */
     PAUSED_DELIVERY,

@@ -48,6 +48,8 @@ public final class Exemptions {
         NEVER_LED,
         /** A hiccup left a connection of the bus idle for so long that a firewall forgot it, with the messages in it. */
         FORGOTTEN_CONNECTION,
+        /** To keep the order, a message waited for a connection of the bus that was dead, or that backed off after a long or repeated fault. */
+        BEHIND_OLD_CONNECTION,
         /** An operation needs the event loop of its node. This never excuses two holders. */
         NODE_STALLED,
         /** A member could not catch up after a pause, or after a step of its wall clock, which looks like a suspend. */
@@ -102,6 +104,7 @@ public final class Exemptions {
     final SessionExemptions sessions;
     final Groups groups;
     final GossipExemptions gossip;
+    final BusWaits bus;
     final ProgressExemptions progress;
 
     public Exemptions(History history) {
@@ -110,6 +113,7 @@ public final class Exemptions {
         sessions = new SessionExemptions(history, faults, joins);
         groups = new Groups(history, faults, joins);
         gossip = new GossipExemptions(history, faults);
+        bus = new BusWaits(history, faults);
         progress = new ProgressExemptions(history, faults, joins, groups, gossip);
     }
 

@@ -189,11 +189,16 @@ final class Faults {
 
     /** {@return when the aftermath of a fault ends} */
     static double repaired(Disturbance fault) {
-        double backoff = WITHOUT_BACKOFF.contains(fault.step().action()) ? 0 : fault.to() - fault.from();
+        double backoff = backsOff(fault) ? fault.to() - fault.from() : 0;
         return fault.to() + Math.min(SETTLE_MILLIS, RECONNECT_MILLIS + backoff);
     }
 
-    private List<Disturbance> on(Life one, Life other) {
+    static boolean backsOff(Disturbance fault) {
+        return !WITHOUT_BACKOFF.contains(fault.step().action());
+    }
+
+    /** {@return the faults on a link, in the order of their beginning} */
+    List<Disturbance> on(Life one, Life other) {
         return links.computeIfAbsent(
                 new Link(one, other),
                 link -> history.disturbances.stream()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param faults in the order of their beginning; never empty
  */
 record Hiccup(List<Disturbance> faults) {
-    private static final long MAX_ABSENCE_MILLIS = 30_000;
+    static final long MAX_ABSENCE_MILLIS = 30_000;
 
     /** {@return the faults whose effects touch an interval; null if there are none, or if they are more than a hiccup} */
     static @Nullable Hiccup during(History history, double from, double to) {

@@ -113,7 +113,8 @@ record HiccupRules(History history, Exemptions exemptions) {
     private boolean isOwed(BusMessage message, Subscription consumer, Hiccup hiccup) {
         Life sender = message.life;
         double from = hiccup.from() - Faults.RECONNECT_MILLIS;
-        double to = hiccup.repaired() + Faults.RECONNECT_MILLIS;
+        double to = Math.max(hiccup.repaired(), exemptions.bus.until(sender, consumer.life, message.sent))
+                + Faults.RECONNECT_MILLIS;
         return consumer.address.equals(message.address)
                 && !consumer.life.equals(sender)
                 && (hiccup.hits(sender) || hiccup.hits(consumer.life))

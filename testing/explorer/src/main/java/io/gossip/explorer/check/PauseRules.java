@@ -28,7 +28,7 @@ final class PauseRules {
                             && message.sent <= pause.to())
                     .forEach(message -> history.subscriptions.stream()
                             .filter(consumer -> consumer.address.equals(message.address)
-                                    && isOwed(message.life, consumer, pause, exemptions.faults()))
+                                    && isOwed(message.life, consumer, pause, exemptions))
                             .forEach(consumer -> verdict.check(
                                     message.receivers.contains(consumer),
                                     () -> message + ", but not " + consumer + ", which was only paused")));
@@ -36,17 +36,17 @@ final class PauseRules {
         return verdict;
     }
 
-    private static boolean isOwed(Life sender, Subscription consumer, Disturbance pause, Faults faults) {
+    private static boolean isOwed(Life sender, Subscription consumer, Disturbance pause, Exemptions exemptions) {
         double from = pause.from() - MARGIN_MILLIS;
-        double to = pause.to() + MARGIN_MILLIS;
+        double to = exemptions.bus.until(sender, consumer.life, pause.to()) + MARGIN_MILLIS;
         return pause.hits(consumer.life)
                 && !pause.hits(sender)
                 && sender.options.isLifeLine()
                 && pause.to() - from <= sender.options.getPauseTimeout().toMillis()
                 && sender.meeting(consumer.life) <= from
                 && consumer.registered <= pause.from()
-                && consumer.cancelled > to
+                && Math.min(consumer.cancelled, exemptions.bus.history().ended) > to
                 && Math.min(sender.leaving, consumer.life.leaving) > to
-                && !faults.isBroken(sender, consumer.life, from, to, fault -> !fault.equals(pause));
+                && !exemptions.faults().isBroken(sender, consumer.life, from, to, fault -> !fault.equals(pause));
     }
 }

@@ -96,6 +96,9 @@ final class ProgressExemptions {
         if (isOutOfReach(sender, owner, from, to)) {
             return Reason.CUT_OFF;
         }
+        if (new BusWaits(history, faults).delaysRequest(sender, owner, from)) {
+            return Reason.BEHIND_OLD_CONNECTION;
+        }
         return gossip.hasLateHeartbeats(owner, sender, from)
                 ? Reason.LATE_HEARTBEATS
                 : Reason.BEHIND_FALLBACK.when(gossip.isBehindFallback(sender, owner, from, to));

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.history.BusMessage;
+import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Subscription;
+import io.gossip.explorer.scenario.Action;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The order that {@code keep-messages} promises, and its price: new messages wait for the old connection. After one short fault, that
+ * ends within the aftermath that {@link Faults} allows. It takes longer if the connection is dead, or TCP backs off through several faults.
+ */
+record BusWaits(History history, Faults faults) {
+    private static final long PING_MILLIS = 20_000;
+
+    /** A sender gives up on a connection that makes no progress for this long. */
+    private static final long DRAIN_MILLIS = 65_000;
+
+    private static final long DEAD_MILLIS = PING_MILLIS + DRAIN_MILLIS + Faults.RECONNECT_MILLIS;
+    private static final Set<Action> COVERED =
+            EnumSet.of(Action.PAUSE, Action.ISOLATE, Action.ISOLATE_PAIR, Action.CUT);
+
+    private static boolean keepsOrder(Life sender) {
+        return sender.options.isKeepMessages()
+                && !sender.options.getNodeLeftDelay().isZero();
+    }
+
+    /** {@return whether a message met nothing but one short pause, outage or cut link, and its sender kept running} */
+    boolean isOrderOwed(Life sender, Life receiver, double sent, double arrived) {
+        List<Disturbance> met = faults.on(sender, receiver).stream()
+                .filter(fault -> fault.from() <= arrived && Faults.repaired(fault) >= sent)
+                .toList();
+        if (!keepsOrder(sender) || sender.leaving <= arrived || met.size() != 1) {
+            return false;
+        }
+        Disturbance only = met.get(0);
+        return COVERED.contains(only.step().action())
+                && only.step().millis() <= Hiccup.MAX_ABSENCE_MILLIS
+                && !waits(sender, receiver, Math.nextDown(only.from()));
+    }
+
+    /** {@return whether a request or its reply may wait for an old connection} */
+    boolean delaysRequest(Life sender, Life receiver, double sent) {
+        return waits(sender, receiver, sent) || waits(receiver, sender, sent);
+    }
+
+    /** {@return whether a message may still wait when its request times out, its consumer or sender goes, or the next fault begins} */
+    boolean mayMiss(BusMessage message, Subscription consumer) {
+        Life sender = message.life;
+        if (message.mode == BusMessage.Mode.REQUEST) {
+            return delaysRequest(sender, consumer.life, message.sent);
+        }
+        double until = until(sender, consumer.life, message.sent);
+        return until > message.sent
+                && (Math.min(consumer.cancelled, history.ended) <= until
+                        || Math.min(sender.leaving, consumer.life.leaving) <= until
+                        || faults.isBroken(sender, consumer.life, message.sent, until, fault -> true));
+    }
+
+    private boolean waits(Life sender, Life receiver, double sent) {
+        return until(sender, receiver, sent) > sent;
+    }
+
+    /** {@return until when the earlier faults may keep a message at its sender} */
+    double until(Life sender, Life receiver, double sent) {
+        if (!keepsOrder(sender) || sender.equals(receiver)) {
+            return sent;
+        }
+        double until = sent;
+        double firstLoss = 0;
+        double retransmitted = Double.NEGATIVE_INFINITY;
+        for (Disturbance fault : faults.on(sender, receiver)) {
+            if (fault.from() > sent) {
+                continue;
+            }
+            if (fault.isBusConnection && fault.step().millis() > PING_MILLIS) { // dropped, not reset
+                until = Math.max(until, fault.from() + DEAD_MILLIS);
+            } else if (Faults.backsOff(fault) && fault.step().action() != Action.BLOCK_PEER_PORT) {
+                firstLoss = fault.from() > retransmitted ? fault.from() : firstLoss;
+                double backoff = Math.min(fault.to() - firstLoss, DRAIN_MILLIS);
+                retransmitted = Math.max(retransmitted, fault.to() + backoff + Faults.RECONNECT_MILLIS);
+            }
+        }
+        return history.forgotten.stream()
+                .filter(connection -> connection.time() <= sent
+                        && connection.addresses().equals(List.of(sender.address, receiver.address)))
+                .mapToDouble(connection -> connection.time() + DEAD_MILLIS)
+                .reduce(Math.max(until, retransmitted), Math::max);
+    }
+}

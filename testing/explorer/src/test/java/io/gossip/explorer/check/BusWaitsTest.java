@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.BusMessage;
+import io.gossip.explorer.history.BusMessage.Mode;
+import io.gossip.explorer.history.Disturbance;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Subscription;
+import io.gossip.explorer.scenario.Action;
+import io.gossip.explorer.scenario.Step;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The checkers demand the order that {@code keep-messages} promises, and excuse only its price. */
+class BusWaitsTest extends ForgedHistory {
+    private final Subscription consumer = new Subscription(one, "news");
+
+    BusWaitsTest() {
+        two.options.setDefaults("0.7");
+        consumer.registered = 0;
+        history.subscriptions.add(consumer);
+        history.ended = 1_000_000;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSE", "ISOLATE", "CUT"})
+    void aShortFaultExcusesAWrongOrderOnlyWithoutTheSetting(Action fault) {
+        disturb(fault, 1, 2, 100, 30);
+        overtake();
+        assertFails(Checker.BUS_ORDER);
+
+        two.options.setKeepMessages(false);
+        assertExcused(Checker.BUS_ORDER, Reason.CUT_OFF);
+    }
+
+    @Test
+    void aLongerFaultExcusesAWrongOrder() {
+        disturb(Action.ISOLATE, 1, 0, 100, 31);
+        overtake();
+        assertExcused(Checker.BUS_ORDER, Reason.CUT_OFF);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dropped, 187", "forgotten, 187", "repeated, 162"})
+    void aRequestMayFailOnlyUntilTheWaitMustHaveEnded(String kind, int seconds) {
+        switch (kind) {
+            case "dropped" -> drop();
+            case "forgotten" ->
+                history.forgotten.add(new History.Forgotten(List.of(two.address, one.address), 100_000));
+            default -> List.of(100, 120).forEach(from -> disturb(Action.ISOLATE, 1, 0, from, 10));
+        }
+        send(Mode.REQUEST, seconds - 1);
+        assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
+
+        send(Mode.REQUEST, seconds);
+        assertFails(Checker.EVENT_BUS);
+    }
+
+    @Test
+    void aPublicationThatWaitsMustStillReachAConsumerThatStays() {
+        drop();
+        send(Mode.PUBLISH, 150);
+        assertFails(Checker.EVENT_BUS);
+
+        consumer.cancelled = 180_000;
+        assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
+
+        two.options.setKeepMessages(false);
+        assertFails(Checker.EVENT_BUS);
+    }
+
+    private void drop() {
+        Disturbance drop = new Disturbance(
+                new Step(Action.DROP_CONNECTION, 1, 0, 40_000), Set.of(one.address, two.address), 100_000);
+        drop.isBusConnection = true;
+        history.disturbances.add(drop);
+    }
+
+    private void overtake() {
+        send(Mode.SEND, 101);
+        send(Mode.SEND, 120);
+        consumer.arrivals.add(new Subscription.Arrival(1, 132_000));
+        consumer.arrivals.add(new Subscription.Arrival(0, 155_000));
+    }
+
+    private void send(Mode mode, int seconds) {
+        history.messages.add(new BusMessage(mode, two, "news", seconds * 1_000.0));
+    }
+}
