@@ -14,7 +14,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,20 +28,53 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Validates the responses of a running node against its OpenAPI document. */
+/**
+ * Validates the responses of a running node against its OpenAPI document. The schemas are closed here, so an undocumented
+ * field fails. Bodies must also fit the document of 0.7.0, whose generated clients throw at a new field or enum value.
+ */
 public final class ApiContract {
     private static final String LOCATION = "mem:/openapi.json";
     private static final Set<String> METHODS =
             Set.of("get", "head", "options", "put", "post", "delete", "patch", "trace");
+    private static final ApiContract RELEASED = load("openapi-0.7.0.json");
 
     private final JsonObject document;
     private final SchemaRegistry registry;
-    private final Map<String, Schema> schemas = new HashMap<>();
+    private final Map<String, Schema> schemas = new ConcurrentHashMap<>();
 
     public ApiContract(JsonObject document) {
         this.document = document;
+        JsonObject closed = document.copy();
+        objectSchemas(closed).toList().forEach(schema -> schema.put("additionalProperties", false));
         registry = SchemaRegistry.withDialect(
-                Dialects.getOpenApi31(), builder -> builder.schemas(Map.of(LOCATION, document.encode())));
+                Dialects.getOpenApi31(), builder -> builder.schemas(Map.of(LOCATION, closed.encode())));
+    }
+
+    private static ApiContract load(String resource) {
+        try (InputStream in = Objects.requireNonNull(ApiContract.class.getResourceAsStream(resource))) {
+            return new ApiContract(new JsonObject(Buffer.buffer(in.readAllBytes())));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** Returns the schemas with named properties in a part of a document. */
+    static Stream<JsonObject> objectSchemas(Object part) {
+        if (part instanceof JsonObject object) {
+            return Stream.concat(
+                    Stream.of(object).filter(schema -> schema.containsKey("properties")),
+                    object.stream().flatMap(field -> objectSchemas(field.getValue())));
+        }
+        return part instanceof JsonArray array ? array.stream().flatMap(ApiContract::objectSchemas) : Stream.empty();
+    }
+
+    /** Returns the violations of the document of 0.7.0, or none if it does not describe such a response. */
+    static List<String> errorsOfReleasedClients(Operation operation, String status, String mediaType, String json) {
+        return RELEASED.operations().stream()
+                .filter(released -> released.pointer().equals(operation.pointer()))
+                .filter(released -> released.json().getJsonObject("responses").containsKey(status))
+                .flatMap(released -> RELEASED.errors(released, status, mediaType, json).stream())
+                .toList();
     }
 
     /** An operation of the document, with its JSON pointer. */
@@ -151,7 +189,7 @@ public final class ApiContract {
         String pointer = pointer(operation, status);
         checkHeaders(what, declared, pointer, response);
         if (!operation.method().equals("head")) {
-            checkBody(what, declared, pointer, response);
+            checkBody(what, declared, operation, response);
         } else {
             assertThat(response.body()).as(what).isNull();
         }
@@ -194,7 +232,7 @@ public final class ApiContract {
         }
     }
 
-    private void checkBody(String what, JsonObject declared, String pointer, HttpResponse<Buffer> response) {
+    private void checkBody(String what, JsonObject declared, Operation operation, HttpResponse<Buffer> response) {
         JsonObject content = declared.getJsonObject("content");
         if (content == null) {
             assertThat(response.body())
@@ -209,7 +247,11 @@ public final class ApiContract {
         String mediaType = type.split(";", 2)[0];
         assertThat(content.fieldNames()).as(what).contains(mediaType);
         if (mediaType.endsWith("json")) {
-            assertThat(errors(pointer + "/content/" + escaped(mediaType) + "/schema", response.bodyAsString()))
+            String status = String.valueOf(response.statusCode());
+            assertThat(errorsOfReleasedClients(operation, status, mediaType, response.bodyAsString()))
+                    .as(what + ", for a client of 0.7.0")
+                    .isEmpty();
+            assertThat(errors(operation, status, mediaType, response.bodyAsString()))
                     .as(what)
                     .isEmpty();
         }

@@ -10,6 +10,8 @@ import io.gossip.transport.InMemoryNetwork;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpClient;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -129,6 +131,44 @@ class OpenApiDocumentTest {
                         .isIn("string", "integer", "boolean");
             }
         }
+    }
+
+    @Test
+    void everyObjectOfAResponseMayGainFields() {
+        JsonObject document = document(start());
+        new ApiContract(document).operations().forEach(operation -> operation.json().remove("requestBody"));
+        JsonObject schemas = document.getJsonObject("components").getJsonObject("schemas");
+        List.of("Value").forEach(schemas::remove); // bodies of requests
+
+        assertThat(ApiContract.objectSchemas(document))
+                .hasSizeGreaterThan(50)
+                .allMatch(schema -> schema.getBoolean("additionalProperties", false));
+    }
+
+    @Test
+    void theContractRejectsANewField() {
+        GossipServer server = start();
+        JsonObject document = document(server);
+        String grown = get(server, "/health/live").bodyAsJsonObject().put("age", 1).encode();
+        ApiContract today = new ApiContract(document);
+        ApiContract.Operation live = today.operations().stream()
+                .filter(operation -> operation.toString().equals("get /health/live"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(today.errors(live, "200", "application/json", grown)).hasSize(1);
+        assertThat(ApiContract.errorsOfReleasedClients(live, "200", "application/json", grown)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GET, /api/v1/events, 200", "HEAD, /api/v1/members, 200", "POST, /api/v1/group/backup/download, 422"})
+    void servesGeneratedClientsThatAcceptOnlyTheTypeOfTheErrors(String method, String path, int status) {
+        HttpClient http = vertx.createHttpClient();
+
+        assertThat(WebFixture.await(http.request(HttpMethod.valueOf(method), start().httpPort(), "127.0.0.1", path)
+                        .compose(request -> request.putHeader("Accept", "application/problem+json").send()))
+                .statusCode()).isEqualTo(status);
+        WebFixture.await(http.close());
     }
 
     @Test

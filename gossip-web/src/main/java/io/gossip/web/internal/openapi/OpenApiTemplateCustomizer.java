@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  *
  * <p>Generated clients must compile and parse every response. Therefore unsigned numbers are declared as {@code int64},
  * although the largest do not fit, and {@code /update_service} has three plain parameters, although only sharded
- * services have shards.
+ * services have shards. Every object of a response declares {@code "additionalProperties": true}: without it, a
+ * generated Java client throws at a field that a later release adds.
  */
 final class OpenApiTemplateCustomizer {
     private static final Map<String, String> COMMON_ERRORS = Map.of("414", "UriTooLong", "431", "HeadersTooLarge");

@@ -10,18 +10,20 @@ import java.util.List;
 public final class AcceptHeaderCheck {
     public static final String JSON = "application/json";
     public static final String EVENTS = "text/event-stream";
+    static final String PROBLEM = "application/problem+json";
 
     private AcceptHeaderCheck() {}
 
     /**
      * Rejects a request whose {@code Accept} header excludes the media type. Without the header, every type is
-     * acceptable.
+     * acceptable. The same holds if it names only the type of the errors: generated clients send the first JSON type of
+     * an operation, which is that one if a success has no JSON body.
      *
      * @param mediaType the type and subtype in lower case, without parameters
      * @throws HttpProblemException 406 if the type is not acceptable
      */
     public static void require(RoutingContext context, String mediaType) {
-        if (!accepts(context, mediaType)) {
+        if (!accepts(context, mediaType) && !PROBLEM.equals(context.request().getHeader("Accept"))) {
             throw new HttpProblemException(
                     406,
                     "this resource is available only as " + mediaType

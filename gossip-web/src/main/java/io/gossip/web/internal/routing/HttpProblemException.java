@@ -93,7 +93,7 @@ public final class HttpProblemException extends RuntimeException {
         DateHeaderSetter.put(response);
         response.setStatusCode(status)
                 .setStatusMessage(title())
-                .putHeader("Content-Type", "application/problem+json")
+                .putHeader("Content-Type", AcceptHeaderCheck.PROBLEM)
                 .putHeader("Cache-Control", "no-store")
                 .putHeader("X-Content-Type-Options", "nosniff");
         if (status == 429 || status == 503) {
