@@ -2,10 +2,12 @@
 package io.gossip.web;
 
 import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.internal.lifecycle.HttpServers;
+import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.api.BackupDownloadResource;
 import io.gossip.web.internal.api.ChitchatReadRoutes;
@@ -21,8 +23,10 @@ import io.gossip.web.internal.api.MapStatusResource;
 import io.gossip.web.internal.api.MemberRemovalResource;
 import io.gossip.web.internal.api.MemberResources;
 import io.gossip.web.internal.api.NodeStatusResource;
+import io.gossip.web.internal.api.OfferResource;
 import io.gossip.web.internal.api.RaftGroupResources;
 import io.gossip.web.internal.api.ServiceKeyOwnersResource;
+import io.gossip.web.internal.api.ServiceResources;
 import io.gossip.web.internal.api.SingletonsResource;
 import io.gossip.web.internal.api.StorageAccess;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
@@ -157,6 +161,9 @@ final class WebApiRuntime implements LocalNodeViewListener {
         members.addTo(resources, new MemberRemovalResource(cluster, service));
         new KeyResources(vertx, reads, preconditions).addTo(resources);
         new ServiceKeyOwnersResource(reads).addTo(resources);
+        Discovery discovery = Discovery.of(vertx, new GossipAddresses(options.getAddressPrefix()));
+        new ServiceResources(vertx, discovery, reads).addTo(resources);
+        new OfferResource(discovery.offers()).addTo(resources);
         new NodeStatusResource(statuses, cluster, constraints.maxDatagramBytes(), System::currentTimeMillis)
                 .addTo(resources);
         new FailureDetectorStatusResource(vertx, statuses).addTo(resources);

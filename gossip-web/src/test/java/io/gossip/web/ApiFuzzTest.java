@@ -67,6 +67,8 @@ class ApiFuzzTest {
             "short",
             "change",
             "data",
+            "json",
+            "prometheus",
             "storage",
             "searcher",
             "api_gateway",
@@ -244,13 +246,18 @@ class ApiFuzzTest {
                                         "{\"value\":\"a\",\"value\":\"b\"}",
                                         "{")
                                 .get(random.nextInt(6))
-                        : new JsonObject().put("value", value).encode();
+                        : validJson(operation, value).encode();
             case "application/x-www-form-urlencoded" ->
                 generated.body = breaks
                         ? "value=1"
                         : "key=k" + ApiReadTest.encoded(value) + "&value=" + ApiReadTest.encoded(value);
             default -> generated.body = "<value/>";
         }
+    }
+
+    private static JsonObject validJson(ApiContract.Operation operation, String value) {
+        JsonObject json = JsonObject.of("value", value);
+        return operation.path().startsWith("/api/v1/services/") ? JsonObject.of("metadata", json) : json;
     }
 
     private static String json(String kind, String value) {

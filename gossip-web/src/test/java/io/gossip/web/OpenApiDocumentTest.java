@@ -9,9 +9,8 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpClient;
-import org.junit.jupiter.params.provider.CsvSource;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the OpenAPI document reflects the configuration, and that the node behaves as it describes. */
@@ -136,9 +136,11 @@ class OpenApiDocumentTest {
     @Test
     void everyObjectOfAResponseMayGainFields() {
         JsonObject document = document(start());
-        new ApiContract(document).operations().forEach(operation -> operation.json().remove("requestBody"));
+        new ApiContract(document)
+                .operations()
+                .forEach(operation -> operation.json().remove("requestBody"));
         JsonObject schemas = document.getJsonObject("components").getJsonObject("schemas");
-        List.of("Value").forEach(schemas::remove); // bodies of requests
+        List.of("Value", "Offer").forEach(schemas::remove); // bodies of requests
 
         assertThat(ApiContract.objectSchemas(document))
                 .hasSizeGreaterThan(50)
@@ -149,7 +151,8 @@ class OpenApiDocumentTest {
     void theContractRejectsANewField() {
         GossipServer server = start();
         JsonObject document = document(server);
-        String grown = get(server, "/health/live").bodyAsJsonObject().put("age", 1).encode();
+        String grown =
+                get(server, "/health/live").bodyAsJsonObject().put("age", 1).encode();
         ApiContract today = new ApiContract(document);
         ApiContract.Operation live = today.operations().stream()
                 .filter(operation -> operation.toString().equals("get /health/live"))
@@ -157,7 +160,8 @@ class OpenApiDocumentTest {
                 .orElseThrow();
 
         assertThat(today.errors(live, "200", "application/json", grown)).hasSize(1);
-        assertThat(ApiContract.errorsOfReleasedClients(live, "200", "application/json", grown)).hasSize(1);
+        assertThat(ApiContract.errorsOfReleasedClients(live, "200", "application/json", grown))
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -166,8 +170,10 @@ class OpenApiDocumentTest {
         HttpClient http = vertx.createHttpClient();
 
         assertThat(WebFixture.await(http.request(HttpMethod.valueOf(method), start().httpPort(), "127.0.0.1", path)
-                        .compose(request -> request.putHeader("Accept", "application/problem+json").send()))
-                .statusCode()).isEqualTo(status);
+                                .compose(request -> request.putHeader("Accept", "application/problem+json")
+                                        .send()))
+                        .statusCode())
+                .isEqualTo(status);
         WebFixture.await(http.close());
     }
 

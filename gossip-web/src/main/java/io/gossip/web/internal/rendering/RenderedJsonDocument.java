@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.rendering;
 
-import io.vertx.core.json.JsonObject;
-
 /**
  * A rendered JSON response that can be sent to any number of clients.
  *
@@ -10,7 +8,8 @@ import io.vertx.core.json.JsonObject;
  * @param body the encoded JSON
  */
 public record RenderedJsonDocument(EntityTag tag, SharedResponseChunks body) {
-    public static RenderedJsonDocument of(EntityTag tag, JsonObject json) {
+    /** Encodes any JSON value. */
+    public static RenderedJsonDocument of(EntityTag tag, Object json) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append(Utf8JsonWriter.bytes(json));
         return new RenderedJsonDocument(tag, target.finish());

@@ -5,6 +5,7 @@ import io.gossip.config.internal.text.DurationFormat;
 import io.gossip.core.identity.Utf8;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -23,13 +24,19 @@ import org.jspecify.annotations.Nullable;
 public final class RequestParameters {
     public static final String WAIT = "wait";
     public static final String ON = "on";
-    private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,8}");
+
+    /** The only parameter that may be repeated. */
+    public static final String WHERE = "where";
+
+    private static final int MAX_CONDITIONS = 16;
+    private static final Pattern POSITIVE = Pattern.compile("[1-9][0-9]{0,8}");
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
     private static final LastResult<String, Duration> DURATIONS = new LastResult<>(DurationFormat::parse);
 
     private final List<String> names;
     private final boolean ignoreUnknown;
     private final Map<String, String> values = new HashMap<>();
+    private final List<String> conditions = new ArrayList<>();
 
     private RequestParameters(boolean ignoreUnknown, String... names) {
         this.names = Arrays.asList(names);
@@ -97,12 +104,7 @@ public final class RequestParameters {
      * @throws HttpProblemException 400 if the duration is malformed or too long
      */
     public long waitMillis() {
-        Duration wait;
-        try {
-            wait = get(WAIT).map(DURATIONS::of).orElse(Duration.ZERO);
-        } catch (IllegalArgumentException malformed) {
-            throw new HttpProblemException(400, "parameter '" + WAIT + "': " + malformed.getMessage());
-        }
+        Duration wait = values.containsKey(WAIT) ? duration(WAIT) : Duration.ZERO;
         if (wait.compareTo(MAX_WAIT) > 0) {
             throw new HttpProblemException(
                     400,
@@ -110,6 +112,26 @@ public final class RequestParameters {
                             + abbreviate(required(WAIT)) + "'");
         }
         return wait.toMillis();
+    }
+
+    /** Returns a required duration within inclusive bounds of whole seconds, or throws a problem with status 400. */
+    public Duration duration(String name, Duration min, Duration max) {
+        Duration duration = duration(name);
+        if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
+            throw new HttpProblemException(
+                    400,
+                    "parameter '" + name + "' must be a duration between " + min.toSeconds() + "s and "
+                            + max.toSeconds() + "s, was '" + abbreviate(required(name)) + "'");
+        }
+        return duration;
+    }
+
+    private Duration duration(String name) {
+        try {
+            return DURATIONS.of(required(name));
+        } catch (IllegalArgumentException malformed) {
+            throw new HttpProblemException(400, "parameter '" + name + "': " + malformed.getMessage());
+        }
     }
 
     /**
@@ -120,15 +142,24 @@ public final class RequestParameters {
      * @throws HttpProblemException 400 if the value is malformed or out of range
      */
     public Optional<Integer> limit(int max) {
-        return get("limit").map(text -> {
-            if (LIMIT.matcher(text).matches() && Integer.parseInt(text) <= max) {
-                return Integer.valueOf(text);
-            }
-            throw new HttpProblemException(
-                    400,
-                    "parameter 'limit' must be a whole number between 1 and " + max + ", was '" + abbreviate(text)
-                            + "'");
-        });
+        return get("limit").map(text -> positive("limit", max));
+    }
+
+    /** Returns a required number from 1 to {@code max}, or throws a problem with status 400. */
+    public int positive(String name, int max) {
+        String text = required(name);
+        if (POSITIVE.matcher(text).matches() && Integer.parseInt(text) <= max) {
+            return Integer.parseInt(text);
+        }
+        throw new HttpProblemException(
+                400,
+                "parameter '" + name + "' must be a whole number between 1 and " + max + ", was '" + abbreviate(text)
+                        + "'");
+    }
+
+    /** Returns the values of the parameter {@value #WHERE}. */
+    public List<String> conditions() {
+        return List.copyOf(conditions);
     }
 
     /** Returns whether the parameter {@value #ON} asks for a tag that depends only on the selected data. */
@@ -176,7 +207,13 @@ public final class RequestParameters {
             return;
         }
         String value = equals < 0 ? "" : PercentDecoder.ofForm(pair.substring(equals + 1));
-        if (values.put(name, value) != null) {
+        if (name.equals(WHERE)) {
+            if (conditions.size() == MAX_CONDITIONS) {
+                throw new HttpProblemException(
+                        400, "parameter '" + WHERE + "' may be given at most " + MAX_CONDITIONS + " times");
+            }
+            conditions.add(value);
+        } else if (values.put(name, value) != null) {
             throw new HttpProblemException(
                     400,
                     "parameter '" + name + "' is given more than once; pass it only once, counting the path, the"

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parses a request body, in plain text or JSON, as the value of a key. */
+/** Parses a request body, in plain text or JSON, as the value to write. */
 public final class ValueBodyParser {
     private static final String TEXT = "text/plain";
     private static final String FIELD = "value";
@@ -37,11 +37,7 @@ public final class ValueBodyParser {
      * @throws HttpProblemException 400 if the value is missing or malformed, or 415 for another content type
      */
     public static String parse(RoutingContext context) {
-        Buffer body = RequestBodyReader.read(context);
-        String encoding = context.request().getHeader("Content-Encoding");
-        if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-            throw new HttpProblemException(415, "the body must not be compressed; send it without Content-Encoding");
-        }
+        Buffer body = uncompressed(context);
         if (context.request().getHeader("Content-Type") == null) {
             if (body.length() == 0) {
                 throw new HttpProblemException(
@@ -50,17 +46,50 @@ public final class ValueBodyParser {
             }
             return text(body);
         }
-        MIMEHeader type = context.parsedHeaders().contentType();
-        if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(TEXT)) {
+        if (hasType(context, TEXT)) {
             return text(body);
         }
-        if (isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(AcceptHeaderCheck.JSON)) {
+        if (hasType(context, AcceptHeaderCheck.JSON)) {
             return json(text(body));
         }
         throw new HttpProblemException(
                 415,
                 "the body must be " + TEXT + " or " + AcceptHeaderCheck.JSON
                         + ", in UTF-8; set the Content-Type header accordingly");
+    }
+
+    /**
+     * Returns a JSON object, which is empty if the request has no body.
+     *
+     * @throws HttpProblemException 400 if the body is not a JSON object, or 415 for another content type
+     */
+    public static JsonObject object(RoutingContext context) {
+        Buffer body = uncompressed(context);
+        if (context.request().bytesRead() == 0) { // the buffer is also empty for a multipart body
+            return new JsonObject();
+        }
+        if (context.request().getHeader("Content-Type") != null && !hasType(context, AcceptHeaderCheck.JSON)) {
+            throw new HttpProblemException(
+                    415, "the body must be JSON in UTF-8; send it with Content-Type: application/json");
+        }
+        if (decoded(text(body)) instanceof JsonObject object) {
+            return object;
+        }
+        throw new HttpProblemException(400, "the body must be a well-formed JSON object without repeated fields");
+    }
+
+    private static Buffer uncompressed(RoutingContext context) {
+        Buffer body = RequestBodyReader.read(context);
+        String encoding = context.request().getHeader("Content-Encoding");
+        if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
+            throw new HttpProblemException(415, "the body must not be compressed; send it without Content-Encoding");
+        }
+        return body;
+    }
+
+    private static boolean hasType(RoutingContext context, String mediaType) {
+        MIMEHeader type = context.parsedHeaders().contentType();
+        return isUtf8(type.parameter("charset")) && type.mediaType().equalsIgnoreCase(mediaType);
     }
 
     private static boolean isUtf8(@Nullable String charset) {
@@ -80,20 +109,23 @@ public final class ValueBodyParser {
         }
     }
 
-    private static String json(String text) {
+    /** Returns null if the text is malformed. */
+    private static @Nullable Object decoded(String text) {
         try {
             String unmarked = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-            Object json = JacksonCodec.fromParser(STRICT.createParser(unmarked), Object.class);
-            if (json instanceof String value) { // generated clients send this form
-                return value;
-            }
-            if (json instanceof JsonObject object
-                    && object.size() == 1
-                    && object.getValue(FIELD) instanceof String value) {
-                return value;
-            }
+            return JacksonCodec.fromParser(STRICT.createParser(unmarked), Object.class);
         } catch (DecodeException | IOException malformed) {
-            // reported below
+            return null;
+        }
+    }
+
+    private static String json(String text) {
+        Object json = decoded(text);
+        if (json instanceof String value) { // generated clients send this form
+            return value;
+        }
+        if (json instanceof JsonObject object && object.size() == 1 && object.getValue(FIELD) instanceof String value) {
+            return value;
         }
         throw new HttpProblemException(
                 400, "the body must be {\"value\":\"…\"} with no other fields, or a JSON string");

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.identity.Utf8;
+import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.internal.discovery.Provider;
+import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.web.internal.rendering.DataDigest;
+import io.gossip.web.internal.rendering.EntityTag;
+import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request for providers, and its document. The tag is a digest of that document, so members that agree have equal tags.
+ *
+ * @param name the service, or null for all
+ * @param forPrometheus whether the document has the format of Prometheus' {@code http_sd}
+ */
+record ServiceQuery(@Nullable String name, Selection selection, boolean forPrometheus) {
+    private static final int FEW_PROVIDERS = 16;
+
+    /** Every label has this prefix, so that no offer can set {@code __address__}, {@code job} or the like. */
+    private static final String LABEL = "__meta_gossip_";
+
+    /** Prometheus rejects the whole document if one label's name has such a character. */
+    private static final Pattern NOT_IN_LABEL = Pattern.compile("[^A-Za-z0-9_]");
+
+    static ServiceQuery of(RequestParameters parameters) {
+        Selection selection = Selection.ALL;
+        for (String condition : parameters.conditions()) {
+            int colon = condition.indexOf(':');
+            if (colon < 1) {
+                throw new HttpProblemException(
+                        400,
+                        "parameter 'where' must be KEY:VALUE, such as version:2, was '" + Utf8.shortened(condition, 80)
+                                + "'");
+            }
+            selection = selection.where(condition.substring(0, colon), condition.substring(colon + 1));
+        }
+        String format = parameters.oneOf("format", List.of("json", "prometheus"));
+        return new ServiceQuery(parameters.get("name").orElse(null), selection, format.equals("prometheus"));
+    }
+
+    /** Returns whether the document is cheap enough for the event loop. */
+    boolean isSmall(ProviderIndex index) {
+        return name != null && index.providers(name, selection).size() <= FEW_PROVIDERS;
+    }
+
+    EntityTag tag(ProviderIndex index) {
+        return tagOf(json(index));
+    }
+
+    RenderedJsonDocument render(ProviderIndex index) {
+        Object json = json(index);
+        return RenderedJsonDocument.of(tagOf(json), json);
+    }
+
+    private static EntityTag tagOf(Object json) {
+        return DataDigest.of(Json.encode(json)).tag();
+    }
+
+    private Object json(ProviderIndex index) {
+        Stream<String> names = name == null ? index.names().stream() : Stream.of(name);
+        if (forPrometheus) {
+            return array(names.flatMap(each -> index.providers(each, selection).stream())
+                    .map(ServiceQuery::target));
+        }
+        if (name != null) {
+            return service(name, index);
+        }
+        return JsonObject.of(
+                "services",
+                array(names.filter(each -> !index.providers(each, selection).isEmpty())
+                        .map(each -> service(each, index))));
+    }
+
+    private JsonObject service(String service, ProviderIndex index) {
+        return JsonObject.of("name", service)
+                .put(
+                        "providers",
+                        array(index.providers(service, selection).stream().map(ServiceQuery::provider)));
+    }
+
+    private static JsonObject provider(Provider provider) {
+        JsonObject json = JsonObject.of(
+                        "id", JsonFieldCodec.identity(provider.listed().member()))
+                .put("address", provider.address().toString())
+                .put("tls", provider.tls())
+                .put("paused", provider.paused())
+                .put("metadata", new JsonObject(new LinkedHashMap<>(provider.metadata())));
+        ServiceInfo service = provider.listed().service();
+        return service.sharded() ? json.put("shard", JsonFieldCodec.unsigned(service.shard())) : json;
+    }
+
+    private static JsonObject target(Provider provider) {
+        ServiceInfo service = provider.listed().service();
+        JsonObject labels = JsonObject.of(LABEL + "service", service.type())
+                .put(LABEL + "node_id", provider.listed().member().nodeId())
+                .put(LABEL + "scheme", provider.tls() ? "https" : "http");
+        if (service.sharded()) {
+            labels.put(LABEL + "shard", Long.toUnsignedString(service.shard()));
+        }
+        provider.metadata()
+                .forEach((key, value) -> labels.put(
+                        LABEL + "metadata_" + NOT_IN_LABEL.matcher(key).replaceAll("_"), value));
+        return JsonObject.of("targets", JsonArray.of(provider.address().toString()), "labels", labels);
+    }
+
+    private static JsonArray array(Stream<JsonObject> elements) {
+        return new JsonArray(elements.toList());
+    }
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web.internal.api;
+
+import io.gossip.core.identity.Utf8;
+import io.gossip.eventbus.internal.discovery.Discovery;
+import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
+import io.gossip.web.internal.cluster.DataSelection;
+import io.gossip.web.internal.rendering.QueryDocumentCache;
+import io.gossip.web.internal.routing.HttpProblemException;
+import io.gossip.web.internal.routing.HttpResource;
+import io.gossip.web.internal.routing.RequestParameters;
+import io.gossip.web.internal.routing.ResourceRouter;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+
+/**
+ * {@code GET /api/v1/services[/NAME]}: the providers in the index that Java callers use.
+ *
+ * <p>A poller replaces its list with every response of status 200, and keeps it after an error. So a member that may
+ * merely not know the providers responds with 503: before its first complete view, and while all providers of the
+ * requested service have recently become silent. An unknown name has an empty list, on which a long poll can wait.
+ *
+ * <p>The index comes from the member's own snapshot, as those two facts do. The view of this context can be older, and
+ * only wakes the long polls.
+ *
+ * <p><b>Threads:</b> confined to one context.
+ */
+public final class ServiceResources {
+    private final Discovery discovery;
+    private final ConditionalLongPollHandler reads;
+    private final QueryDocumentCache<ServiceQuery, ProviderIndex> documents;
+
+    public ServiceResources(Vertx vertx, Discovery discovery, ConditionalLongPollHandler reads) {
+        this.discovery = discovery;
+        this.reads = reads;
+        documents = new QueryDocumentCache<>(vertx, index -> index, query -> query::render, ServiceQuery::isSmall);
+    }
+
+    public void addTo(ResourceRouter resources) {
+        resources.add(HttpResource.json("/api/v1/services").read(this::respond));
+        resources.add(HttpResource.json("/api/v1/services/{name}").read(this::respond));
+    }
+
+    private void respond(RoutingContext context) {
+        RequestParameters parameters =
+                RequestParameters.of(context, RequestParameters.WHERE, "format", RequestParameters.WAIT);
+        ServiceQuery query = ServiceQuery.of(parameters);
+        reads.respondOnData(context, parameters.waitMillis(), view -> {
+            ProviderIndex index = reliableIndex(query);
+            return new DataSelection(
+                    List.of(query, index),
+                    () -> query.tag(index),
+                    () -> documents.of(query, index),
+                    () -> query.isSmall(index));
+        });
+    }
+
+    private ProviderIndex reliableIndex(ServiceQuery query) {
+        if (!discovery.isComplete()) {
+            throw new HttpProblemException(
+                    503,
+                    "this member has no complete view of the cluster yet; retry shortly, and if this persists check its seed nodes");
+        }
+        String name = query.name();
+        if (name == null) {
+            return discovery.index();
+        }
+        ProviderIndex index;
+        boolean hasSilent;
+        do { // both must come from one snapshot, which the node's thread may replace
+            index = discovery.index();
+            hasSilent = !discovery.silent(name, query.selection()).isEmpty();
+        } while (!index.equals(discovery.index()));
+        if (hasSilent && index.providers(name, query.selection()).isEmpty()) {
+            throw new HttpProblemException(
+                    503,
+                    "all selected providers of '" + Utf8.shortened(name, 80)
+                            + "' have become silent in the last minute; keep your last list, and retry");
+        }
+        return index;
+    }
+}
