@@ -49,6 +49,9 @@ export async function send(path, init = {}) {
   } catch (failure) {
     throw new ApiError(0, failure.name === 'TimeoutError' ? 'the request timed out; check the load of the node and the network' : 'the node is unreachable; check that it is running');
   }
+  if (response.redirected && response.headers.get('Content-Type')?.startsWith('text/html')) {
+    throw new ApiError(401, `the request was redirected to the page ${new URL(response.url).pathname}`);
+  }
   if (!response.ok) throw new ApiError(response.status, await detailOf(response));
   return response;
 }
@@ -74,6 +77,7 @@ export const api = {
   cluster: () => json('cluster'),
   node: () => json('node'),
   members: () => json('members?state=all'),
+  services: () => json('services'),
   vitals: () => json('vitals'),
   /** The Raft group, as this member sees it. */
   group: () => json('group'),

@@ -4,6 +4,7 @@
 import { History } from './history.js';
 
 /** @typedef {{node_id: string, generation_id: number|bigint, gossip_advertise_addr: string}} Identity */
+/** @typedef {{name: string, shard?: number, address: string, tls?: boolean, metadata: Object<string, string>, ready: boolean}} Offer */
 
 /** @param {Identity} id @returns {string} a unique key, because a node id cannot contain a line break */
 export function keyOf(id) {
@@ -62,6 +63,9 @@ export class ClusterModel {
   clockOffset = 0;
   /** The phi threshold, derived from the node's vitals. */
   threshold = 8;
+  /** @type {Map<string, Offer[]>} by the key of the member */
+  #offers = new Map();
+  #hasProviders = false; // the node lists none until it has joined
 
   /** @param {{cluster_id: string, self: Identity}} cluster */
   setCluster(cluster) {
@@ -90,6 +94,34 @@ export class ClusterModel {
       this.members.set(key, member);
     }
     this.sequence = list.sequence;
+  }
+
+  /** @param {{name: string, providers: object[]}[]} services replaces the offers, but keeps those of silent members, to show an outage */
+  setServices(services) {
+    const previous = this.#offers;
+    this.#offers = new Map();
+    for (const { name, providers } of services) {
+      for (const provider of providers) {
+        const key = keyOf(provider.id);
+        if (!this.#offers.has(key)) this.#offers.set(key, []);
+        this.#offers.get(key).push({ ...provider, name, ready: true });
+      }
+    }
+    for (const [key, offers] of previous) {
+      const member = this.members.get(key);
+      if (!this.#offers.has(key) && (member?.state === 'dead' || member?.paused)) {
+        this.#offers.set(key, offers.map((offer) => ({ ...offer, ready: false })));
+      }
+    }
+    this.#hasProviders = true;
+  }
+
+  /** @param {Member} member @returns {Offer[]} of a member that is not ready, the node lists only the key `service` */
+  offersOf({ key, service, state }) {
+    if (this.#offers.has(key)) return this.#offers.get(key);
+    if (!service) return [];
+    const ready = state === 'live' && !this.#hasProviders;
+    return [{ name: service.type, shard: service.sharded ? service.shard : undefined, address: service.host, metadata: {}, ready }];
   }
 
   /** @param {number} since epoch milliseconds on the node's clock @returns {number} the elapsed milliseconds */

@@ -53,7 +53,7 @@ export class EventParser {
  * @param {() => void} handlers.onOpen called when the stream opens
  * @param {(event: {type: string, data: string}) => void} handlers.onEvent
  * @param {(failure: ApiError, retryMillis: number) => void} handlers.onLost called when the stream fails
- * @returns {{retryNow: () => void}} a function that reconnects immediately
+ * @returns {{retryNow: () => void, fail: (failure: ApiError) => void}} functions that reconnect immediately, and end the open stream
  */
 export function followEvents(path, handlers) {
   let lastId = null;
@@ -64,7 +64,7 @@ export function followEvents(path, handlers) {
 
   async function once() {
     const idleTimeout = new IdleTimeout();
-    stop = () => idleTimeout.end();
+    stop = (failure) => idleTimeout.end(failure);
     try {
       const headers = { Accept: 'text/event-stream' };
       if (lastId) headers['Last-Event-ID'] = lastId;
@@ -111,7 +111,7 @@ export function followEvents(path, handlers) {
     wake();
   });
   forever();
-  return { retryNow: () => wake() };
+  return { retryNow: () => wake(), fail: (failure) => stop(failure) };
 }
 
 /** Aborts an idle stream, because a silently broken connection looks like one without events. */
@@ -132,8 +132,8 @@ class IdleTimeout {
     this.#timer = setTimeout(() => this.#abort.abort(), IDLE_TIMEOUT_MILLIS);
   }
 
-  end() {
+  end(reason) {
     clearTimeout(this.#timer);
-    this.#abort.abort();
+    this.#abort.abort(reason);
   }
 }

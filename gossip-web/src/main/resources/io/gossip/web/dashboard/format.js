@@ -57,10 +57,9 @@ export function moment(date) {
   return date.toDateString() === new Date().toDateString() ? clock(date) : `${day} ${clock(date)}`;
 }
 
-/** @param {{type: string, sharded: boolean, shard: number}|null|undefined} service */
-export function serviceText(service) {
-  if (!service) return '–';
-  return service.sharded ? `${service.type} / ${service.shard}` : service.type;
+/** @param {import('./cluster-model.js').Offer[]} offers */
+export function serviceText(offers) {
+  return [...new Set(offers.map(({ name, shard }) => (shard === undefined ? name : `${name} / ${shard}`)))].join(', ') || '–';
 }
 
 /** @param {string} text @param {number} limit the maximum number of characters */

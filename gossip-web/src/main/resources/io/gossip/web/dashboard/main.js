@@ -115,10 +115,15 @@ function startPolling() {
   new BusPanel((voters) => consistent.setAnnouncedVoters(voters));
   new SingletonsPanel();
   new MapsPanel();
+  followServices();
 }
 
 function reloadSoon() {
-  if (!reloadTimer) reloadTimer = setTimeout(load, model.members.size > LARGE_CLUSTER ? LARGE_RELOAD_MILLIS : RELOAD_MILLIS);
+  if (!reloadTimer) reloadTimer = setTimeout(load, reloadMillis());
+}
+
+function reloadMillis() {
+  return model.members.size > LARGE_CLUSTER ? LARGE_RELOAD_MILLIS : RELOAD_MILLIS;
 }
 
 async function load() {
@@ -182,14 +187,31 @@ async function followVitals() {
   if (!document.hidden && model.self) {
     try {
       model.setVitals((await api.vitals()).members);
-    } catch {
-      // the event stream reports a lost connection
+    } catch (failure) {
+      // An open stream outlasts a logout. A redirect to the login of another site has status 0.
+      if (following && [0, 401, 403].includes(failure.status)) stream.fail(failure);
     }
     draw();
   }
   const large = model.members.size > LARGE_CLUSTER;
   setText(byId('spark-title'), large ? 'Last 4 min' : 'Last 2 min');
   setTimeout(followVitals, large ? LARGE_VITALS_MILLIS : VITALS_MILLIS);
+}
+
+/** Reloads the providers if the model has changed since `loaded`. Only the node can tell which offers are usable. */
+async function followServices(loaded) {
+  const position = `${model.self.generation_id}-${model.sequence}`;
+  try {
+    if (!document.hidden && position !== loaded) {
+      model.setServices((await api.services()).services);
+      loaded = position;
+      draw();
+    }
+  } catch (failure) {
+    if (!(failure instanceof ApiError)) throw failure; // the event stream reports a lost connection
+  } finally {
+    setTimeout(() => followServices(loaded), reloadMillis());
+  }
 }
 
 suggest('key-member', 'member-names', () => true);

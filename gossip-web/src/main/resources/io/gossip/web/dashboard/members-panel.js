@@ -15,7 +15,7 @@ const STATE_ORDER = { dead: 0, left: 1, live: 2 };
 const COLUMNS = {
   state: { of: (member) => STATE_ORDER[member.state], descending: false },
   name: { of: nameOrder, descending: false },
-  service: { of: (member) => serviceText(member.service), descending: false },
+  service: { of: (member, model) => serviceText(model.offersOf(member)), descending: false },
   phi: { of: (member) => member.vitals?.phi ?? -1, descending: true },
   silence: { of: (member) => member.vitals?.silence_ms ?? -1, descending: true },
   heartbeat: { of: (member) => member.vitals?.heartbeat ?? -1, descending: true },
@@ -84,13 +84,13 @@ export class MembersPanel {
 
   #isFoundBy(member, text) {
     const { node_id: nodeId, gossip_advertise_addr: address } = member.id;
-    return `${nodeId} ${nameOf(nodeId)} ${member.host ?? ''} ${address} ${member.zone ?? ''} ${member.role ?? ''} ${serviceText(member.service)}`.toLowerCase().includes(text);
+    return `${nodeId} ${nameOf(nodeId)} ${member.host ?? ''} ${address} ${member.zone ?? ''} ${member.role ?? ''} ${serviceText(this.#model.offersOf(member))}`.toLowerCase().includes(text);
   }
 
   #order(members) {
     const { of } = COLUMNS[this.#sort.column];
     const direction = this.#sort.descending ? -1 : 1;
-    const decorated = members.map((member) => ({ member, value: of(member) }));
+    const decorated = members.map((member) => ({ member, value: of(member, this.#model) }));
     decorated.sort((a, b) => {
       if (a.value !== b.value) return a.value < b.value ? -direction : direction;
       return a.member.key < b.member.key ? -1 : 1;
@@ -150,7 +150,8 @@ export class MembersPanel {
     setAttribute(page, 'href', self ? null : pageOf(member.http));
     setAttribute(page, 'aria-label', `dashboard of ${shownName}`);
     page.hidden = !page.hasAttribute('href');
-    setText(service, serviceText(member.service));
+    setText(service, serviceText(this.#model.offersOf(member)));
+    setAttribute(service, 'title', service.textContent);
     setText(phi, self ? '–' : phiText(vitals?.phi));
     drawSpark(line.firstChild, member.history, this.#model.threshold);
     setText(silence, self ? '–' : duration(vitals?.silence_ms));

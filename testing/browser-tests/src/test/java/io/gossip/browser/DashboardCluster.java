@@ -8,7 +8,10 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
+import io.gossip.eventbus.Offer;
+import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.ServiceOffer;
+import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.web.GossipServer;
@@ -101,6 +104,10 @@ final class DashboardCluster implements AutoCloseable {
 
     Member member(int index) {
         return members.get(index);
+    }
+
+    Offer offer(int index, String name, int port, OfferOptions options) {
+        return await(ServiceRegistry.create(vertx, member(index).prefix()).offer(name, port, options));
     }
 
     /** Cuts a member off. Only now is the phi threshold lowered, so that an earlier stall of the machine causes no death. */

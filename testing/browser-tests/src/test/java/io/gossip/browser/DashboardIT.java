@@ -8,6 +8,8 @@ import io.gossip.browser.DashboardCluster.Member;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.KeysPublication;
+import io.gossip.eventbus.Offer;
+import io.gossip.eventbus.OfferOptions;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -367,6 +369,35 @@ class DashboardIT {
         browser.find("#event-kind").sendKeys("Reserved");
         browser.awaitText("#event-view", "gossip:noise = loud");
         assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    void showsTheProvidersOfOffersWithTheirMetadataAsText() {
+        String markup = "<img src=x onerror=alert(1)>";
+        try (DashboardCluster shop = DashboardCluster.of("gateway", "shop-1", "shop-2")) {
+            Offer withdrawn = shop.offer(
+                    1,
+                    "accounts",
+                    8081,
+                    new OfferOptions().putMetadata("version", "2").setTls(true));
+            shop.offer(2, "accounts", 8082, new OfferOptions().putMetadata("note", markup));
+            browser.openDashboard(shop.member(0).httpPort());
+
+            browser.click("[data-service=accounts]");
+
+            browser.awaitText(".providers", "127.0.0.1:8081shop-1 · TLSversion = 2");
+            browser.awaitText(".providers", "note = " + markup);
+            assertThat(browser.run("return document.querySelectorAll('#services img').length"))
+                    .isEqualTo(0L);
+            browser.click("[data-service='accounts/']");
+            browser.awaitText("#members-tally", "2 of 3 members");
+            browser.screenshot("services");
+            assertThat(browser.accessibilityViolations()).isEmpty();
+
+            DashboardCluster.await(withdrawn.withdraw());
+            browser.awaitNoText(".providers", "8081");
+            browser.go("about:blank");
+        }
     }
 
     @Test

@@ -16,8 +16,11 @@ import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.CorsHandler;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** The dashboard under a path of a clustered application, behind its {@code CorsHandler} and {@code BodyHandler}. */
@@ -28,6 +31,7 @@ class MountedDashboardIT {
     private final Applications.Member first =
             applications.start(options -> options.setNodeId("shop-1").setAdminAddress(null));
     private final Vertx vertx = first.vertx();
+    private final Router router = Router.router(vertx);
     private final Browser browser = Browser.open();
 
     @AfterEach
@@ -80,11 +84,39 @@ class MountedDashboardIT {
         browser.awaitText("#connection-text", "Access denied");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {302, 403})
+    void showsALogoutAlthoughItsStreamIsOpenAndRecoversAfterALogin(int status) {
+        AtomicBoolean loggedIn = new AtomicBoolean(true);
+        router.get("/login")
+                .handler(request -> request.response()
+                        .putHeader("Content-Type", "text/html")
+                        .end("<h1>Log in"));
+        router.route("/admin/*").handler(request -> {
+            if (loggedIn.get()) {
+                request.next();
+            } else {
+                request.response()
+                        .setStatusCode(status)
+                        .putHeader("Location", "/login")
+                        .end();
+            }
+        });
+        browser.go(serve(GossipRouter.builder(vertx).readers(WebAccess.anyone())));
+        browser.awaitText("#key-view", "north");
+        browser.awaitText("#connection-text", "Connected");
+
+        loggedIn.set(false);
+        browser.awaitText("#connection-text", "Access denied");
+
+        loggedIn.set(true);
+        browser.awaitText("#connection-text", "Connected");
+    }
+
     /** Starts the application's server, and returns the URL of the mount. */
     private String serve(GossipRouter mount) {
         GossipOptions options = new GossipOptions().setInitialKeyValues(Map.of("region", "north"));
         await(vertx.deployVerticle(new GossipVerticle(options, first.node())));
-        Router router = Router.router(vertx);
         HttpServer server =
                 await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
         String origin = "http://127.0.0.1:" + server.actualPort();
