@@ -133,7 +133,7 @@ final class EvenVoterQuorumWorkaround {
     }
 
     /** {@return the read round that a response acknowledges, or null if the message is no such response} */
-    private static @Nullable Long queryNumber(RaftMessage message) {
+    static @Nullable Long queryNumber(RaftMessage message) {
         if (message instanceof AppendEntriesSuccessResponse success) {
             return success.getQuerySequenceNumber();
         }
