@@ -58,7 +58,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Retries are deduplicated, so an operation that succeeds was applied exactly once. An operation that fails with
  * {@link OverloadedException} or {@link StateLimitException} was not applied. Without a quorum, an operation fails
  * after 5 s with a plain {@link IllegalStateException}, and its outcome is unknown. With
- * {@link GossipNodeOptions#setOperationTimeout}, it waits longer.
+ * {@link GossipNodeOptions#setOperationTimeout}, it waits longer. It then fails at once, without being applied, if the
+ * outage has lasted 45 s and the cluster manager has called {@code nodeLeft} for a silent member during it.
  *
  * <p><b>Threads:</b> thread-safe.
  */

@@ -35,6 +35,11 @@ record RaftGroupPort(
     }
 
     @Override
+    public void silentMemberLeft() {
+        member.silentMemberLeft();
+    }
+
+    @Override
     public Future<Void> awaitVoters(boolean isPatient) {
         return operations.run(() -> member.awaitVoters(isPatient));
     }

@@ -21,6 +21,9 @@ public interface GroupPort {
     /** {@return whether an operation that begins now may be the work of a present or former holder of a lock} Call it on the node's context. */
     boolean mayBeHolder();
 
+    /** Announces a call of {@code nodeLeft} for a member that may still be running. Call it before the listener, on the node's context. */
+    void silentMemberLeft();
+
     /**
      * Returns a future that completes when this member has replaced a missing voter, or when the group lacks none, has no
      * quorum or does not exist. It has no time limit, and is complete at once on a member whose stored group has neither a leader nor an election.

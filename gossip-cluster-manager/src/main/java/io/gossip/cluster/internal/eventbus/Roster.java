@@ -38,6 +38,7 @@ public final class Roster {
     private final Map<NodeIdentity, String> listed = new TreeMap<>();
     private final Map<Member, TimerHandle> silent = new LinkedHashMap<>();
     private final List<Change> changes = new ArrayList<>();
+    private Runnable beforeSilentLeft = () -> {};
     private volatile List<String> nodeIds = List.of();
     private volatile @Nullable NodeListener listener;
 
@@ -64,6 +65,11 @@ public final class Roster {
 
     boolean hasDelay() {
         return delayMillis > 0;
+    }
+
+    /** Sets what runs before the application learns that a member has left, if silence is the only evidence. */
+    public void beforeSilentLeft(Runnable action) {
+        beforeSilentLeft = action;
     }
 
     void listener(NodeListener value) {
@@ -101,6 +107,9 @@ public final class Roster {
         }
         List<Change> due = List.copyOf(changes);
         changes.clear();
+        if (due.stream().anyMatch(change -> !change.isPresent() && mayBeCutOff(change.member()))) {
+            beforeSilentLeft.run();
+        }
         due.forEach(change -> listed.compute(
                 change.member().identity(),
                 (identity, former) -> change.isPresent() ? EventBusReservedKeys.nodeId(identity) : null));
@@ -116,6 +125,11 @@ public final class Roster {
 
     private static boolean isSilent(Member member) {
         return !member.isLive() && !member.isProbablyGone();
+    }
+
+    /** A silent member can expire from the member list before its delay is over. */
+    private static boolean mayBeCutOff(Member member) {
+        return isSilent(member) || !(member.isListed() || member.hasCertainlyEnded());
     }
 
     private void countDown(Member member, long remainingMillis) {

@@ -22,6 +22,7 @@ import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.keys.Setup;
 import io.gossip.common.internal.serialization.UnreadableSessions;
+import io.gossip.common.internal.status.GroupPort;
 import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.core.engine.ClusterAccess;
@@ -206,6 +207,7 @@ public final class ClusterManagerRuntime {
             members.keepMessages(node.options().isKeepMessages());
         }
         ClusterManagerVertxInternals.addCloseHook(vertx, closeHook);
+        members.roster().beforeSilentLeft(() -> Ports.group(node).ifPresent(GroupPort::silentMemberLeft));
         Ports.setManager(node, new RuntimePort(statusRecorder, busBacklog, members, this::afterVote));
         NodeInternals.of(node)
                 .beforeClose(

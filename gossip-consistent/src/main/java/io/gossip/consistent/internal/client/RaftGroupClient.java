@@ -282,6 +282,11 @@ public final class RaftGroupClient {
         return !hasCalls() && !isForwarding();
     }
 
+    /** {@return whether a call still waits for the reply with this number} */
+    public boolean awaits(long number) {
+        return inFlight.containsKey(number);
+    }
+
     private boolean hasCalls() {
         return !queue.isEmpty() || !inFlight.isEmpty();
     }
@@ -718,9 +723,14 @@ public final class RaftGroupClient {
         }
     }
 
+    /** {@return whether {@code operation-timeout} is set} */
+    public boolean hasOperationTimeout() {
+        return operationNanos > 0;
+    }
+
     /** {@return whether {@code operation-timeout} is set, and applies now} */
     public boolean isPatient() {
-        return operationNanos > 0 && !mustNotWait.getAsBoolean();
+        return hasOperationTimeout() && !mustNotWait.getAsBoolean();
     }
 
     /** Starts the timeouts of the queued calls again; {@return whether there are any that can time out} */

@@ -27,6 +27,10 @@ public final class RaftFailureMessages {
             "the Raft group has no quorum, because no majority of its voters is reachable";
     private static final String SEE_STATUS =
             ". If this lasts, run 'gossip group status', and follow docs/operations/recovery.md";
+    public static final String CUT_OFF = QUORUM_LOST
+            + ". The operation was not applied. It did not wait, because this member has called nodeLeft for members"
+            + " that may still be running, and must not remove their data later" + SEE_STATUS;
+
     public static final String SHORT_OUTAGE = ". This began less than " + SHORT_OUTAGE_MILLIS / 1_000
             + " s ago, and an election can take that long. Ask again";
     public static final String REMEDY =
