@@ -103,7 +103,7 @@ class CleanUpTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LEADER, 90", "FOLLOWER, 68", "LITE, 70"})
+    @CsvSource({"LEADER, 90", "FOLLOWER, 80", "LITE, 80"})
     void theHealthyMembersKeepTheirEntries(Role role, int seconds) {
         cutOff(role, seconds);
     }
@@ -181,9 +181,15 @@ class CleanUpTest {
             fleet.simulation.sleep(ofSeconds(60));
             Member follower = find(fleet, Role.FOLLOWER);
             Member leader = find(fleet, Role.LEADER);
-            leader.manager().nodeListener(null);
+            // Only the follower cleans up.
+            leader.manager()
+                    .nodeListener(new Registry(
+                            fleet.at(leader, vertx -> vertx.sharedData().getLocalAsyncMap("unused"))));
             if (lacksLeader) {
-                leader.pause().endAfter(ofSeconds(10));
+                assertThat(follower.manager().getNodes()).hasSize(3);
+                Fault pause = leader.pause();
+                fleet.simulation.await(() -> follower.manager().getNodes().size() == 2);
+                pause.endAfter(ofSeconds(1));
             }
             fleet.simulation.sleep(ofSeconds(15));
 

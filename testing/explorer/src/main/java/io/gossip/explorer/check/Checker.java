@@ -49,6 +49,8 @@ public enum Checker {
     FORMER_HOLDER,
     /** {@code nodeLeft} follows a leave or a kill at once, and any end within a bound. For a running member, it waits for {@code node-left-delay}. */
     NODE_LEFT,
+    /** With {@code operation-timeout}, a member that is cut off refuses new operations on consistent maps and counters from {@code nodeLeft} on, and never in an outage's first 45 s. */
+    CLEAN_UP,
     /** An entry is there until it expires or its map is cleared, and is gone afterwards. */
     EXPIRY,
     /** A full map and an overloaded member reject writes without applying them, and recover. */
@@ -138,6 +140,7 @@ public enum Checker {
             case WAITING_MESSAGES -> new HiccupRules(history, exemptions).checkMessages();
             case FORMER_HOLDER -> HolderRules.check(history, exemptions);
             case NODE_LEFT -> RosterRules.check(history, exemptions);
+            case CLEAN_UP -> new CleanUpRules(history, exemptions.faults()).check();
             case EXPIRY -> ExpiryRules.check(history, exemptions);
             case LIMITS -> LimitRules.check(history);
             case FAIRNESS -> FairnessRules.check(history, exemptions);

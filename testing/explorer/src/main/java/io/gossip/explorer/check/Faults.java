@@ -134,6 +134,29 @@ final class Faults {
                         < runningMillis);
     }
 
+    /** {@return since when pauses and outages have left a process no time to reconnect before a time; that time if it had some} */
+    double silentSince(Life life, double time) {
+        double since = history.disturbances.stream()
+                .filter(fault -> SILENCING.contains(fault.step().action())
+                        && fault.hits(life)
+                        && fault.to() + RECONNECT_MILLIS >= time)
+                .mapToDouble(Disturbance::from)
+                .reduce(time, Math::min);
+        return since < time ? silentSince(life, since) : time;
+    }
+
+    /** {@return whether a process had ended, or one fault kept it from responding to anyone, throughout an interval} */
+    boolean isAbsent(Life life, double from, double to) {
+        return life.ended <= from
+                || history.disturbances.stream()
+                        .anyMatch(fault -> SILENCING.contains(fault.step().action())
+                                && fault.step().action() != Action.ISOLATE_PAIR
+                                && fault.hits(life)
+                                && life.started <= fault.from()
+                                && fault.from() <= from
+                                && fault.to() >= to);
+    }
+
     /** {@return since when a link of a process has been slow at a time, so that a transfer may still go on; that time if none is} */
     double slowSince(Life life, double time) {
         return history.lives.stream()

@@ -9,6 +9,7 @@ import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The rules for the life of a Raft group. */
 final class GroupRules {
@@ -26,6 +27,7 @@ final class GroupRules {
                     .distinct()
                     .forEach(voter -> verdict.check(false, () -> "The lite member " + voter + " voted in " + group));
             group.voters.forEach((time, voters) -> {
+                checkRelease(group, time, exemptions.faults(), verdict);
                 if (exemptions.groups.disks.keepsVotes(group.votersAt(Math.nextDown(time)), time)) {
                     verdict.check(
                             voters.committed().size() >= Disks.KEPT_VOTERS,
@@ -52,6 +54,26 @@ final class GroupRules {
             }
         }
         return verdict;
+    }
+
+    /** A voter that stops must not be released in favour of one that was lost before the stop began, however shortly. */
+    private static void checkRelease(Group group, double time, Faults faults, Verdict verdict) {
+        Group.Voters before = group.votersAt(Math.nextDown(time));
+        Set<Life> remaining = group.votersAt(time).latest();
+        for (Life voter : before.committed()) {
+            boolean isReleased = before.latest().contains(voter)
+                    && !remaining.contains(voter)
+                    && before.latest().containsAll(remaining);
+            if (isReleased && voter.leaving < Math.min(time, voter.ended) && !group.hasDiverged) {
+                long present = remaining.stream()
+                        .filter(other -> !faults.isAbsent(other, voter.leaving, time))
+                        .count();
+                verdict.check(
+                        2 * present > remaining.size(),
+                        () -> "At " + History.format(time) + ", " + group + " released " + voter
+                                + ", although no majority of " + remaining + " could respond since that stop began");
+            }
+        }
     }
 
     private static void checkResumption(History history, Exemptions exemptions, Life ended, Verdict verdict) {

@@ -68,7 +68,7 @@ record HiccupRules(History history, Exemptions exemptions) {
     }
 
     private @Nullable Reason forHolder(Operation operation, Hiccup hiccup) {
-        double from = Math.min(operation.invoked, hiccup.from());
+        double from = exemptions.faults().silentSince(operation.life, Math.min(operation.invoked, hiccup.from()));
         return Reason.HELD_LOCK.when(history.holds.stream()
                 .anyMatch(hold -> hold.life.equals(operation.life)
                         && hold.from <= operation.returned

@@ -200,6 +200,13 @@ final class Application {
         hold.released = Math.min(hold.released, clock.getAsDouble());
     }
 
+    /** Removes the entry of a member that has left, as a registry does. */
+    void cleanUp(String nodeId) {
+        if (isServing() && life.passedReadiness != History.NEVER && history.ended == History.NEVER) {
+            invoke(Kind.MAP_REMOVE, "member-" + nodeId, null);
+        }
+    }
+
     /** Runs an operation and records it. The result completes when it has returned, or the process has ended, and never fails. */
     Future<Operation> invoke(Kind kind, String key, @Nullable String argument) {
         return invoke(kind, key, null, argument);

@@ -176,10 +176,14 @@ final class Cluster {
         }
         Life life = new Life(number, member.toString(), member.host().address(), now());
         life.options = own;
-        member.manager().nodeListener(new NodeRecorder(life, this::now));
         history.lives.add(life);
         Application application =
                 new Application(member, life, history, this::now, simulation.random("application " + life));
+        boolean cleansUp = scenario.has(Trait.FULL_WORKLOAD)
+                && scenario.hasConsistentData()
+                && !own.getOperationTimeout().isZero();
+        member.manager()
+                .nodeListener(new NodeRecorder(life, this::now, cleansUp ? application::cleanUp : nodeId -> {}));
         running.put(number, application);
         member.ready().onSuccess(ready -> {
             life.ready = now();

@@ -3,10 +3,11 @@ package io.gossip.explorer.run;
 
 import io.gossip.explorer.history.Life;
 import io.vertx.core.spi.cluster.NodeListener;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 
 /** Records what a cluster manager tells its application about the other members. */
-record NodeRecorder(Life life, DoubleSupplier clock) implements NodeListener {
+record NodeRecorder(Life life, DoubleSupplier clock, Consumer<String> cleanUp) implements NodeListener {
     @Override
     public void nodeAdded(String nodeId) {
         life.nodeEvents.add(new Life.NodeEvent(clock.getAsDouble(), nodeId, true));
@@ -15,5 +16,6 @@ record NodeRecorder(Life life, DoubleSupplier clock) implements NodeListener {
     @Override
     public void nodeLeft(String nodeId) {
         life.nodeEvents.add(new Life.NodeEvent(clock.getAsDouble(), nodeId, false));
+        cleanUp.accept(nodeId);
     }
 }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Adds starved members, long round trips, and pauses and outages that outlast a lease and come alone. */
+/** Adds starved members, long round trips, and pauses and outages that come alone and outlast a lease or {@code node-left-delay}. */
 final class Hiccups {
     private static final List<Integer> VICTIMS =
             List.of(Scenario.BYSTANDER, Scenario.BYSTANDER, Scenario.LEADER, Scenario.HOLDER, Scenario.SINGLETON);
@@ -34,6 +34,12 @@ final class Hiccups {
                     victim(random),
                     0,
                     random.nextLong(6_000, 30_001)));
+            if (scenario.hasConsistentData() && random.nextInt(4) == 0) {
+                // The hiccup is judged only if TCP has recovered from it before the next fault.
+                steps.add(new Step(
+                        Action.SLEEP, 0, 0, 2 * steps.get(steps.size() - 1).millis() + 5_000));
+                steps.add(new Step(Action.ISOLATE, victim(random), 0, random.nextLong(62_000, 90_000)));
+            }
         }
         return scenario.withSteps(steps);
     }

@@ -35,6 +35,12 @@ final class Races {
         if (scenario.has(Trait.DISKS) && random.nextBoolean()) {
             steps.addAll(afterAnySleep(steps, random), checkpointSlowly(random));
         }
+        if (!scenario.has(Trait.ORDINARY)
+                && scenario.hasConsistentData()
+                && scenario.size() == 3
+                && random.nextBoolean()) {
+            steps.addAll(afterFormation(steps), stopJustAfterLoss(random));
+        }
         return scenario.withSteps(steps);
     }
 
@@ -49,6 +55,15 @@ final class Races {
                 .map(index -> index + 1)
                 .findFirst()
                 .orElse(steps.size());
+    }
+
+    /** {@return the place after the sleep that follows the start of three members} Later, a harsh scenario rarely has just three working voters. */
+    private static int afterFormation(List<Step> steps) {
+        return IntStream.range(steps.indexOf(new Step(Action.AWAIT_READY, 3, 0, 0)), steps.size())
+                        .filter(index -> steps.get(index).action() == Action.SLEEP)
+                        .findFirst()
+                        .orElseThrow()
+                + 1;
     }
 
     private static boolean isAimed(Action action) {
@@ -87,6 +102,22 @@ final class Races {
                 new Step(Action.STOP, stopped, 0, 0),
                 new Step(Action.AWAIT_END, stopped, 0, 0),
                 new Step(Action.START, stopped, 0, 0));
+    }
+
+    /** Restarts one of three members before the leader can know that another is absent. */
+    private static List<Step> stopJustAfterLoss(SplittableRandom random) {
+        int lost = random.nextInt(3) + 1;
+        int stopped = (lost + random.nextInt(2)) % 3 + 1;
+        return List.of(
+                random.nextInt(3) == 0
+                        ? new Step(Action.POWER_OFF, lost, 0, 0)
+                        : new Step(
+                                ABSENCES.get(random.nextInt(ABSENCES.size())), lost, 0, random.nextLong(3_000, 10_000)),
+                new Step(Action.SLEEP, 0, 0, random.nextLong(1, 800)),
+                new Step(random.nextBoolean() ? Action.STOP : Action.CLOSE_NODE, stopped, 0, 0),
+                new Step(Action.AWAIT_END, stopped, 0, 0),
+                new Step(Action.START, stopped, 0, 0),
+                new Step(Action.START, lost, 0, 0));
     }
 
     /** Makes a round of Paxos outlast the time between two, so that proposals overtake each other. */
