@@ -12,10 +12,13 @@ import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.impl.VertxThread;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.spi.VertxServiceProvider;
 import io.vertx.core.spi.VertxThreadFactory;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -27,6 +30,10 @@ public final class VertxLauncher {
 
     /** The default on two cores. The real default would make a run depend on the machine. */
     private static final int EVENT_LOOPS = 4;
+
+    static {
+        registerContextLocals();
+    }
 
     private final VirtualProcess process;
     private final Environment environment;
@@ -98,6 +105,21 @@ public final class VertxLauncher {
         Field field = owner.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return field;
+    }
+
+    /**
+     * A simulated Vert.x runs no service providers. But libraries such as vertx-grpc register their context locals when the class of their
+     * provider is initialized, which must happen before an instance is created.
+     */
+    private static void registerContextLocals() {
+        try {
+            for (var provider :
+                    ServiceLoader.load(VertxServiceProvider.class).stream().toList()) {
+                Class.forName(provider.type().getName(), true, provider.type().getClassLoader());
+            }
+        } catch (ClassNotFoundException | LinkageError | ServiceConfigurationError incomplete) {
+            // A library that cannot be loaded must not fail the tests that do not use it.
+        }
     }
 
     private VertxBootstrap bootstrap() {
