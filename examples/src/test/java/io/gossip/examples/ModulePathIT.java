@@ -51,6 +51,18 @@ class ModulePathIT {
         assertThat(run("modular-without-web", jars)).containsSubsequence("vertx-web false", "map {\"n\":1}");
     }
 
+    @Test
+    void theClientOfAServiceServesEachLibrary() throws IOException, InterruptedException {
+        String names =
+                "(vertx-(web-client|uri-template|http-proxy|grpc-client|grpc-common)|protobuf-java|guava|gson)-.*";
+        Stream<String> libraries = Stream.of(
+                        System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(jar -> new File(jar).getName().matches(names));
+
+        assertThat(run("modular-services", Stream.concat(jars(), libraries).distinct()))
+                .containsSubsequence("web hello", "proxy hello", "grpc hello");
+    }
+
     private static Stream<String> jars() throws IOException {
         return Stream.of(
                 Files.readString(Path.of("target", "class-path")).strip().split(File.pathSeparator, -1));
