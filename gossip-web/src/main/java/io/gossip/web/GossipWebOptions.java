@@ -7,8 +7,10 @@ import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.ProcessSettings;
+import io.gossip.transport.option.Form;
 import io.gossip.transport.option.Option;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +75,13 @@ public class GossipWebOptions {
      */
     public GossipWebOptions(JsonObject json) {
         values = new OptionValueStore(OPTIONS);
-        values.read(json);
+        JsonObject own = new JsonObject(new LinkedHashMap<>(json.getMap()));
+        own.remove(HttpSettings.FIELD);
+        values.read(own);
+        Object ofProcess = json.getValue(HttpSettings.FIELD);
+        if (ofProcess != null) {
+            settings = Form.object(HttpSettings::fromJson, HttpSettings::toJson).read(HttpSettings.FIELD, ofProcess);
+        }
         if (!values.isSet(SECURITY)) {
             setSecurity(new WebSecurityOptions());
         }
@@ -82,23 +90,24 @@ public class GossipWebOptions {
     /**
      * Reads the HTTP settings of this process, such as {@code GOSSIP_LISTEN_ADDR}, {@code GOSSIP_READ_TOKEN_FILE} and
      * {@code GOSSIP_TLS_CERT}, from the {@linkplain io.gossip.transport.GossipNodeOptions#ofProcess same sources} as those of its
-     * member. Setters override them. A verticle with these options, or with a copy of them, follows three more rules:
+     * member. Setters override them. A verticle with these options, a copy of them or their JSON form follows these rules:
      *
      * <ul>
      *   <li>It reads the token files at its start and whenever they change, so {@link WebSecurityOptions#getTokens} does not list
      *       their tokens. Tokens that you set there replace them. Other paths need a new deployment.
      *   <li>Without tokens, its deployment fails on an address beyond the loopback.
-     *   <li>Beside a {@code GossipClusterManager} with admin token files, it grants nothing that those would refuse. Without
-     *       tokens of its own, it uses theirs.
+     *   <li>If the admin server of a {@code GossipClusterManager} requires a token, the verticle accepts only tokens that the admin
+     *       server accepts. Without tokens of its own, it uses those of the admin server.
+     *   <li>It warns if the code has turned off TLS, the token files or another protection of the settings. To keep them, change
+     *       {@link #getSecurity()} in place.
      * </ul>
      *
-     * <p>The JSON form keeps neither these rules nor the token files. This method reads a file if {@code GOSSIP_CONFIG} names
-     * one, so prefer to call it in {@code main}.
+     * <p>This method reads a file if {@code GOSSIP_CONFIG} names one, so prefer to call it in {@code main}.
      *
      * @throws IllegalArgumentException if a setting is invalid; the message names the property, variable or line
      */
     public static GossipWebOptions ofProcess() {
-        return HttpSettings.read(ProcessSettings.system()).options();
+        return HttpSettings.read(ProcessSettings.system());
     }
 
     private <T> GossipWebOptions set(Option<T> option, @Nullable T value) {
@@ -111,9 +120,13 @@ public class GossipWebOptions {
         return values;
     }
 
-    /** {@return the options as JSON} */
+    /**
+     * {@return the options as JSON} It has the tokens from code in plain text. For {@link #ofProcess}, the additional field
+     * {@code ofProcess} has the settings that were read, with the paths of the token files, but not their tokens.
+     */
     public JsonObject toJson() {
-        return values.toJson();
+        JsonObject json = values.toJson();
+        return settings == null ? json : json.put(HttpSettings.FIELD, settings.toJson());
     }
 
     /** {@return the host name or address to listen on} */
@@ -267,7 +280,10 @@ public class GossipWebOptions {
         return values.get(SECURITY);
     }
 
-    /** Sets the security options, without copying them. */
+    /**
+     * Replaces all security options, without copying them. That includes the TLS files that {@link #ofProcess} has read, so use
+     * {@link #getSecurity()} to change a single option.
+     */
     public GossipWebOptions setSecurity(WebSecurityOptions value) {
         return set(SECURITY, value);
     }
@@ -295,8 +311,8 @@ public class GossipWebOptions {
         return withoutSecrets().encode();
     }
 
-    /** Returns the options as JSON that is safe to log. */
+    /** Returns the options as JSON that is safe to log. The path of a token file is not, because it may be a misplaced token. */
     JsonObject withoutSecrets() {
-        return toJson().put("security", getSecurity().withoutSecrets());
+        return values.toJson().put("security", getSecurity().withoutSecrets());
     }
 }

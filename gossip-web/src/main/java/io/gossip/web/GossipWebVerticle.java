@@ -197,6 +197,9 @@ public class GossipWebVerticle extends VerticleBase {
                 : registry;
         GossipWebOptions effective = effective(options);
         enforced = effective.getSecurity();
+        if (access == null) {
+            ProcessAccess.warnIfLockedOut(enforced);
+        }
         WebApiRuntime webApi = new WebApiRuntime(
                 vertx,
                 effective,
@@ -335,6 +338,9 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private void apply(GossipWebOptions options) {
+        if (access != null) {
+            access.review(options);
+        }
         GossipWebOptions effective = effective(options);
         WebSecurityOptions before = enforced;
         enforced = effective.getSecurity();

@@ -2,8 +2,10 @@
 package io.gossip.web;
 
 import static io.gossip.web.internal.settings.HttpOptionTable.LISTEN_ADDRESS;
+import static io.gossip.web.internal.settings.HttpOptionTable.READ_TOKEN_FILE;
 import static io.gossip.web.internal.settings.HttpOptionTable.TLS_CERTIFICATE;
 import static io.gossip.web.internal.settings.HttpOptionTable.TLS_KEY;
+import static io.gossip.web.internal.settings.HttpOptionTable.WRITE_TOKEN_FILE;
 
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.RawSetting;
@@ -17,12 +19,52 @@ import io.gossip.transport.option.Option;
 import io.gossip.transport.option.OptionTable;
 import io.gossip.web.internal.settings.HttpOptionTable;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The settings of a process from which {@link GossipWebOptions#ofProcess} makes options, with their sources. Immutable. */
-record HttpSettings(List<RawSetting> settings) {
-    /** Blocks if a settings file is named. */
-    static HttpSettings read(ProcessSettings process) {
+/**
+ * What the operator has set for the HTTP API of a process. It accompanies the options of {@link GossipWebOptions#ofProcess} through
+ * setters, copies and JSON, so that the verticle can read the token files, and can tell which protection the code has removed.
+ * It has the paths of files, and never their contents. Immutable.
+ */
+final class HttpSettings {
+    /** The name of these settings in the JSON form of the options. */
+    static final String FIELD = "ofProcess";
+
+    private final OptionValueStore http = new OptionValueStore(HttpOptionTable.OPTIONS);
+    private final WebSecurityOptions security;
+
+    /** Only for messages. The JSON form lacks them. */
+    private final List<RawSetting> sources;
+
+    private HttpSettings(JsonObject httpJson, WebSecurityOptions security, List<RawSetting> sources) {
+        http.read(httpJson);
+        this.security = security;
+        this.sources = sources;
+    }
+
+    static HttpSettings fromJson(JsonObject json) {
+        JsonObject http = json.copy();
+        String name = WebOptionTable.SECURITY.name();
+        Object security = json.getValue(name);
+        http.remove(name);
+        return new HttpSettings(
+                http,
+                security == null
+                        ? new WebSecurityOptions()
+                        : WebOptionTable.SECURITY.form().read(name, security),
+                List.of());
+    }
+
+    JsonObject toJson() {
+        return http.toJson().put(WebOptionTable.SECURITY.name(), security.toJson());
+    }
+
+    /** Reads the options of a process. Blocks if a settings file is named. */
+    static GossipWebOptions read(ProcessSettings process) {
         List<RawSetting> settings = new EmbeddedNodeConfigReader(
                         NodeOptionTable.OPTIONS,
                         HttpOptionTable.OPTIONS,
@@ -32,11 +74,14 @@ record HttpSettings(List<RawSetting> settings) {
         settings.stream()
                 .filter(setting -> !setting.key().table().equals(NodeOptionTable.OPTIONS))
                 .forEach(setting -> process.settle(setting.origin().name(setting.key())));
-        return new HttpSettings(settings);
+        return new HttpSettings(
+                        RawSetting.jsonOf(settings, HttpOptionTable.OPTIONS),
+                        new WebSecurityOptions(RawSetting.jsonOf(settings, WebOptionTable.SECURITY_OPTIONS)),
+                        settings)
+                .options();
     }
 
-    GossipWebOptions options() {
-        OptionValueStore http = values();
+    private GossipWebOptions options() {
         JsonObject web = HttpOptionTable.webJson(
                 json(WebOptionTable.OPTIONS), json(WebOptionTable.SECURITY_OPTIONS), http, address());
         GossipWebOptions options = new GossipWebOptions(web)
@@ -55,20 +100,45 @@ record HttpSettings(List<RawSetting> settings) {
     }
 
     HostPort address() {
-        return HostPort.parse("listen-addr", values().get(LISTEN_ADDRESS));
+        return HostPort.parse("listen-addr", http.get(LISTEN_ADDRESS));
     }
 
-    /** Returns the values of {@link HttpOptionTable}. */
-    OptionValueStore values() {
-        OptionValueStore values = new OptionValueStore(HttpOptionTable.OPTIONS);
-        values.read(json(HttpOptionTable.OPTIONS));
-        return values;
+    /** Returns the path in a row of {@link HttpOptionTable}, or null if it is not set. */
+    @Nullable
+    String file(Option<String> option) {
+        return http.find(option);
+    }
+
+    /** Returns whether a verticle that was started with the other settings, or with none, reads the same token files. */
+    boolean hasTokenFilesOf(@Nullable HttpSettings other) {
+        return Stream.of(READ_TOKEN_FILE, WRITE_TOKEN_FILE)
+                .allMatch(option -> Objects.equals(file(option), other == null ? null : other.file(option)));
+    }
+
+    /** Describes each protection that these settings ask for, and that the given options lack. */
+    List<String> overriddenBy(WebSecurityOptions used) {
+        List<String> lost = new ArrayList<>();
+        if (http.isSet(TLS_CERTIFICATE) && !used.isTls()) {
+            lost.add("has no TLS although tls-cert is set");
+        }
+        if (!used.getTokens().isEmpty()) {
+            Stream.of(READ_TOKEN_FILE, WRITE_TOKEN_FILE)
+                    .filter(http::isSet)
+                    .forEach(file -> lost.add("ignores the tokens in " + HttpOptionTable.OPTIONS.setting(file)));
+        }
+        if (security.isHealthNeedsToken() && !used.isHealthNeedsToken()) {
+            lost.add("has open health checks although health-needs-token is set");
+        }
+        if (!security.getAllowedHosts().isEmpty() && used.getAllowedHosts().isEmpty()) {
+            lost.add("ignores allowed-host");
+        }
+        return lost;
     }
 
     /** Returns the property, variable or line that sets a row of {@link HttpOptionTable}, or else the names by which to set it. */
     String source(Option<?> option) {
         ConfigKey key = ConfigKey.of(HttpOptionTable.OPTIONS, option).orElseThrow();
-        return settings.stream()
+        return sources.stream()
                 .filter(setting -> setting.key().name().equals(key.name()))
                 .map(setting -> setting.origin().name(key))
                 .findFirst()
@@ -76,6 +146,16 @@ record HttpSettings(List<RawSetting> settings) {
     }
 
     private JsonObject json(OptionTable table) {
-        return RawSetting.jsonOf(settings, table);
+        return RawSetting.jsonOf(sources, table);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof HttpSettings that && http.equals(that.http) && security.equals(that.security);
+    }
+
+    @Override
+    public int hashCode() {
+        return http.hashCode();
     }
 }

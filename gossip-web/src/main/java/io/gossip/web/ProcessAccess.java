@@ -8,7 +8,6 @@ import static io.gossip.web.internal.settings.HttpOptionTable.TLS_KEY;
 import static io.gossip.web.internal.settings.HttpOptionTable.WRITE_TOKEN_FILE;
 
 import io.gossip.common.internal.status.ReloadHealth;
-import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.GossipNode;
@@ -16,6 +15,8 @@ import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.security.TlsKeyPair;
+import io.gossip.web.internal.diagnosis.Finding;
+import io.gossip.web.internal.diagnosis.ServerNote;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.gossip.web.internal.settings.TokenFiles;
 import io.vertx.core.Future;
@@ -33,6 +34,9 @@ import java.util.function.Supplier;
  * admin server, and must not be a way around that server's tokens. If those are set, they are therefore an upper bound, and
  * apply unchanged unless the verticle has tokens of its own. The result is computed from the current options and files, so no
  * reconfiguration or reload can drop one of the rules.
+ *
+ * <p>Setters override settings, and a port that works must not change its protocol. So a protection that the code has removed stays
+ * off, and is reported in the log and as a finding.
  */
 final class ProcessAccess {
     private static final Logger LOG = VertxAwareLoggerFactory.of(ProcessAccess.class);
@@ -42,14 +46,14 @@ final class ProcessAccess {
     private final HttpSettings settings;
     private final TokenFiles<TokenRole> own = new TokenFiles<>(SERVER);
     private final TokenFiles<TokenRole> admin = new TokenFiles<>(SERVER);
+    private final ServerNote note = new ServerNote();
 
     /** Reads the files. Blocks, and throws an {@link IllegalArgumentException} that names an unusable or unsafe setting. */
     ProcessAccess(Vertx vertx, HttpSettings settings, GossipWebOptions options) {
         this.vertx = vertx;
         this.settings = settings;
-        OptionValueStore files = settings.values();
-        own.add(settings.source(READ_TOKEN_FILE), files.find(READ_TOKEN_FILE), TokenRole.READ)
-                .add(settings.source(WRITE_TOKEN_FILE), files.find(WRITE_TOKEN_FILE), TokenRole.WRITE);
+        own.add(settings.source(READ_TOKEN_FILE), settings.file(READ_TOKEN_FILE), TokenRole.READ)
+                .add(settings.source(WRITE_TOKEN_FILE), settings.file(WRITE_TOKEN_FILE), TokenRole.WRITE);
         if (ClusteredVertxMarker.isIn(vertx)) {
             GossipNode manager = ClusteredVertxMarker.node(vertx, GossipNode.class)
                     .orElseThrow(
@@ -57,12 +61,29 @@ final class ProcessAccess {
                                     "the node of the cluster manager is not running: deploy the web verticle after Vert.x is clustered and before it closes"));
             admin.addAdminFiles(manager.options(), TokenRole.READ, TokenRole.WRITE);
         }
-        checkTls(options.getSecurity(), files);
+        checkTls(options.getSecurity());
         checkTokens(options);
+        review(options);
     }
 
-    private void checkTls(WebSecurityOptions security, OptionValueStore files) {
-        String certificate = files.find(TLS_CERTIFICATE);
+    /** Reports the protections of the settings that the options lack. It logs only what has changed since the last call. */
+    void review(GossipWebOptions options) {
+        List<String> lost = settings.overriddenBy(options.getSecurity());
+        if (lost.isEmpty()) {
+            note.clear();
+            return;
+        }
+        String what = "HTTP API at " + address(options) + " " + String.join(", and ", lost)
+                + ", because code or JSON overrides the settings";
+        String remedy =
+                " the object that GossipWebOptions.getSecurity() returns instead of replacing it or its tokens, or remove these settings";
+        if (note.set(new Finding("security_overridden", Finding.Level.NOTE, "the " + what, "change" + remedy))) {
+            LOG.log(Level.WARNING, "The " + what + ". Change" + remedy);
+        }
+    }
+
+    private void checkTls(WebSecurityOptions security) {
+        String certificate = settings.file(TLS_CERTIFICATE);
         if (certificate != null && certificate.equals(security.getTlsCertificatePath())) {
             try {
                 TlsKeyPair.read(vertx, certificate, Objects.requireNonNull(security.getTlsKeyPath()));
@@ -88,6 +109,16 @@ final class ProcessAccess {
                     Level.WARNING,
                     "The HTTP API refuses or restricts some of its own tokens, because it grants nothing that the"
                             + " admin server's tokens would refuse. Add them to admin-read-token-file or admin-write-token-file");
+        }
+    }
+
+    /** Security options that were moved from {@code ofProcess()} to other options still require a token, but lack the files. */
+    static void warnIfLockedOut(WebSecurityOptions security) {
+        if (security.isTokenRequired() && security.getTokens().isEmpty()) {
+            LOG.log(
+                    Level.WARNING,
+                    "The HTTP API refuses every token, because tokenRequired is set and its options have no tokens."
+                            + " To use read-token-file or write-token-file, start from GossipWebOptions.ofProcess()");
         }
     }
 
@@ -141,15 +172,17 @@ final class ProcessAccess {
         admin.watch(vertx, apply);
     }
 
-    /** Makes a rejected token file a problem of the member. */
+    /** Makes a rejected token file a problem of the member, and an overridden setting one of its findings. */
     void reportTo(String addressPrefix) {
         VertxLocalMemberRegistry.node(vertx, new GossipAddresses(addressPrefix)).ifPresent(node -> {
             ReloadHealth.attach(node, own);
             ReloadHealth.attach(node, admin);
+            note.attach(node);
         });
     }
 
     void close() {
+        note.detach();
         own.close();
         admin.close();
     }

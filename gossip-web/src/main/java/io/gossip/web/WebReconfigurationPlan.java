@@ -28,6 +28,9 @@ record WebReconfigurationPlan(GossipWebOptions options, Reconfiguration outcome)
                 options.getSecurity().values(),
                 wanted.getSecurity().values(),
                 option -> option.isLive() && (keepsTls || !TLS_FILES.contains(option)));
+        if (wanted.settings != null && !wanted.settings.hasTokenFilesOf(current.settings)) {
+            general = general.and(new Reconfiguration(List.of(), List.of(HttpSettings.FIELD)));
+        }
         String security = WebOptionTable.SECURITY.name();
         return new WebReconfigurationPlan(options, general.without(security).and(securityResult.under(security)));
     }

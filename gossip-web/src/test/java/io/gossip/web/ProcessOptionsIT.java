@@ -94,7 +94,7 @@ class ProcessOptionsIT {
                 .setTls(
                         directory.resolve("c").toString(),
                         directory.resolve("k").toString());
-        assertThat(options().toJson()).isEqualTo(expected.toJson());
+        assertThat(options().values()).isEqualTo(expected.values());
     }
 
     @ParameterizedTest
@@ -164,6 +164,13 @@ class ProcessOptionsIT {
     }
 
     @Test
+    void theJsonFormUsesTheAdminTokensToo() throws IOException {
+        deploy(clustered(), new GossipWebOptions(options().toJson()));
+
+        assertThat(List.of(read(""), read(READER), put(READER), put(WRITER))).containsExactly(401, 200, 403, 201);
+    }
+
+    @Test
     void besideAManagerItsOwnTokensGrantNoMoreThanTheAdminTokens() throws IOException {
         variables.put("GOSSIP_WRITE_TOKEN_FILE", write("writers", READER, OTHER));
         deploy(clustered(), options());
@@ -196,8 +203,7 @@ class ProcessOptionsIT {
     }
 
     private GossipWebOptions options() {
-        return HttpSettings.read(new ProcessSettings(variables, Properties::new))
-                .options();
+        return HttpSettings.read(new ProcessSettings(variables, Properties::new));
     }
 
     private Vertx clustered() throws IOException {
