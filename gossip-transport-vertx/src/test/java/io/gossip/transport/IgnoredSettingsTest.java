@@ -2,11 +2,13 @@
 package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
 import io.gossip.transport.internal.startup.IgnoredSettings;
 import io.gossip.transport.option.ConfigKeyMetadata.Scope;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,8 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IgnoredSettingsTest {
     private final Map<String, String> variables = new HashMap<>();
@@ -78,6 +82,24 @@ class IgnoredSettingsTest {
                 .endsWith("if no other member of this process uses them");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "GOSSIP_SECRET_FILE, secretFile",
+        "GOSSIP_IDENTITY_KEY, identityKey",
+        "GOSSIP_ADMIN_READ_TOKEN_FILE, adminReadTokenFile",
+        "GOSSIP_ADMIN_WRITE_TOKEN_FILE, adminWriteTokenFile"
+    })
+    void aCredentialSurvivesCopiesAndJsonAndItsRemovalIsNamed(String variable, String option) {
+        variables.put(variable, "file");
+        JsonObject json = new GossipNodeOptions(new GossipNodeOptions(ofProcess()).toJson()).toJson();
+
+        assertThat(json.remove(option)).isEqualTo("file");
+        assertThat(warnings(new GossipNodeOptions(json)))
+                .singleElement()
+                .asString()
+                .contains(variable);
+    }
+
     @Test
     void acceptsSettingsThatThisOrAnEarlierNodeUses() {
         variables.putAll(Map.of(
@@ -125,6 +147,42 @@ class IgnoredSettingsTest {
                 .last()
                 .asString()
                 .contains("GOSSIP_DATA_DIR");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GOSSIP_ADDR, GOSSIP_GOSSIP_ADDR",
+        "GOSSIP_INTERVAL, GOSSIP_GOSSIP_INTERVAL",
+        "GOSSIP_SECRET, GOSSIP_SECRET_FILE",
+        "GOSSIP_READ_TOKEN, GOSSIP_READ_TOKEN_FILE",
+        "GOSSIP_ADMIN_WRITE_TOKEN, GOSSIP_ADMIN_WRITE_TOKEN_FILE"
+    })
+    void suggestsAVariableWhosePrefixOrSuffixWasLeftOut(String typed, String meant) {
+        variables.put(typed, "hunter2");
+
+        assertThat(warnings(ofProcess()))
+                .containsExactly("Ignoring unknown environment variable " + typed + ", did you mean " + meant + "?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gossip.cluster-id, mean 'cluster-id'?",
+        "gossip.seed, mean 'seed'?",
+        "gossip.clutser-id, mean 'cluster-id'?",
+        "gossip.addr, mean 'gossip-addr'?",
+        "gossip.secret, mean 'secret-file'?",
+        "something-else, configuration.md"
+    })
+    void anUnknownKeyInAFileGetsAdviceInsteadOfAllKeys(String typed, String advice) throws IOException {
+        variables.put(
+                "GOSSIP_CONFIG",
+                Files.writeString(directory.resolve("a.properties"), typed + "=shop")
+                        .toString());
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(this::ofProcess)
+                .withMessageContaining(advice)
+                .withMessageNotContaining("fanout");
     }
 
     @Test

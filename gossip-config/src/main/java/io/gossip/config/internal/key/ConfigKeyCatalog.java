@@ -54,7 +54,7 @@ public final class ConfigKeyCatalog {
 
     /** {@return the key that a misspelled name most likely stands for, or empty if no key is similar} */
     public Optional<ConfigKey> suggest(String name) {
-        return NameSuggester.of(name, byName.keySet()).flatMap(this::find);
+        return NameSuggester.ofSetting(name, byName.keySet()).flatMap(this::find);
     }
 
     /** {@return the error message for a name that is not a key} */
@@ -62,6 +62,6 @@ public final class ConfigKeyCatalog {
         return "unknown key '" + name + "'"
                 + suggest(name)
                         .map(similar -> ", did you mean '" + similar.name() + "'?")
-                        .orElse(", known: " + String.join(", ", byName.keySet()));
+                        .orElse(", correct or remove it: docs/reference/configuration.md lists the keys");
     }
 }

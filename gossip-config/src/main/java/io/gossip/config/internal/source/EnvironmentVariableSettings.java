@@ -107,7 +107,7 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
 
     private static String warning(String name, Set<String> known) {
         return "Ignoring unknown environment variable " + name
-                + NameSuggester.of(name.substring(PREFIX.length()), withoutPrefix(known))
+                + NameSuggester.ofSetting(name.substring(PREFIX.length()), withoutPrefix(known))
                         .map(nearest -> ", did you mean " + PREFIX + nearest + "?")
                         .orElse("; correct its name or unset it");
     }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Suggests the intended name for a misspelled one, by edit distance. */
 public final class NameSuggester {
@@ -30,6 +31,23 @@ public final class NameSuggester {
             }
         }
         return best;
+    }
+
+    /**
+     * Like {@link #of}, for the name of a setting. Users also add or drop the prefix {@code gossip}, which variables and properties have
+     * and files lack, and they drop the suffix of a setting that names a file.
+     */
+    public static Optional<String> ofSetting(String input, Collection<String> names) {
+        if (input.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
+        String typed = normalized(input);
+        String bare = typed.replaceFirst("^gossip(?=.)", "");
+        return Stream.of(typed, bare, "gossip" + bare, bare + "file")
+                .flatMap(meant -> names.stream().filter(name -> normalized(name).equals(meant)))
+                .findFirst()
+                .or(() -> of(typed, names))
+                .or(() -> of(bare, names));
     }
 
     /**
