@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * already begun to close Vert.x, the hook waits for that.
  *
  * <p>Vert.x cannot finish a close while {@link System#exit} blocks an event loop, a worker verticle or a verticle's ordered blocking
- * task. The hook then waits only for the {@code stop()} methods and the leave that can still run. If the application has called
- * {@link Vertx#close()} before such an exit, the hook waits 1 s.
+ * task. The hook then waits only for the {@code stop()} methods, close hooks and ordered tasks, and the leave, that can still run.
+ * If the application has called {@link Vertx#close()} before such an exit, the hook waits 1 s.
  *
  * <p>The hook also has a time limit. If the close has not finished, the hook logs a warning and lets the process end. The other members
  * treat that as a crash, unless the member has left.

@@ -3,27 +3,22 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.internal.vertx.DedicatedEventLoop;
-import io.vertx.core.Context;
-import io.vertx.core.DeploymentOptions;
+import io.gossip.transport.ExitingApplication.Place;
+import io.gossip.transport.ExitingApplication.Work;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class ShutdownHookIT {
@@ -51,108 +46,41 @@ class ShutdownHookIT {
         }
     }
 
-    /** Exits on some thread of Vert.x, beside a verticle whose stop takes longer than the hook waits for a close that is stuck. */
-    static final class GivingUp {
-        private GivingUp() {}
-
-        public static void main(String[] arguments) {
-            String place = arguments[0];
-            Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(8));
-            ShutdownHook.install(vertx, Duration.ofDays(1));
-            vertx.deployVerticle(new VerticleBase() {
-                        @Override
-                        public Future<?> stop() {
-                            return arguments[2].equals("endless")
-                                    ? Promise.promise().future()
-                                    : vertx.timer(2_000).onSuccess(later -> System.err.println("saved"));
-                        }
-                    })
-                    .await();
-            Promise<Context> child = Promise.promise();
-            ThreadingModel model = place.equals("worker") ? ThreadingModel.WORKER : ThreadingModel.EVENT_LOOP;
-            vertx.deployVerticle(parent -> vertx.deployVerticle(
-                            context -> Future.succeededFuture(child.tryComplete(context)),
-                            new DeploymentOptions().setThreadingModel(model)))
-                    .await();
-            Runnable exit = () -> {
-                if (arguments[1].equals("close")) {
-                    vertx.close();
-                }
-                System.exit(0);
-            };
-            Context context = child.future().result();
-            switch (place) {
-                case "loop" ->
-                    vertx.deployVerticle(failing -> Future.failedFuture("no database"))
-                            .onFailure(failure -> vertx.runOnContext(now -> exit.run()));
-                case "ordered", "unordered" ->
-                    context.executeBlocking(Executors.callable(exit), place.equals("ordered"));
-                default -> context.runOnContext(now -> exit.run());
-            }
-        }
-    }
+    /**
+     * Each row says where {@link ExitingApplication} exits, whether it calls {@code close()} first, what else runs, whether that work
+     * finishes, and whether Vert.x closes completely. The hook's limit is a day, so a needless wait fails the row too.
+     */
+    private static final String CASES = """
+            THREAD,       true,  STOP,            true,  true
+            UNORDERED,    true,  STOP,            true,  true
+            LOOP,         true,  ENDLESS_STOP,    false, false
+            WORKER,       true,  ENDLESS_STOP,    false, false
+            ORDERED,      true,  ENDLESS_STOP,    false, false
+            LOOP,         false, STOP,            true,  false
+            VERTICLE,     false, STOP,            true,  false
+            WORKER,       false, STOP,            true,  false
+            LOOP,         false, LEAVE,           true,  false
+            LOOP,         false, ADMIN_STOP,      true,  false
+            VERTICLE,     false, CHILD_TASK,      true,  false
+            ORDERED,      false, CHILD_TASK,      true,  false
+            VERTICLE,     false, CHILD_HOOK,      true,  false
+            VERTICLE,     false, INSTANCE_TASK,   true,  false
+            VERTICLE,     false, PARENT_TASK,     false, false
+            ORDERED,      false, SECOND_EXIT,     false, false
+            """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"loop", "worker", "ordered"})
-    void doesNotWaitForACloseThatTheExitBlocks(String place) throws Exception {
-        assertThat(run(GivingUp.class, place, "close", "endless")).contains("System.exit blocks a thread of Vert.x");
-    }
+    @CsvSource(textBlock = CASES)
+    void waitsForWhatCanFinishAndForNothingElse(
+            Place place, boolean closesFirst, Work work, boolean finishes, boolean closes) throws Exception {
+        String output = run(ExitingApplication.class, place.name(), String.valueOf(closesFirst), work.name());
 
-    @Test
-    void waitsForTheWholeCloseAfterAnExitInAnUnorderedTask() throws Exception {
-        assertThat(run(GivingUp.class, "unordered", "close", "slow"))
-                .contains("saved")
-                .doesNotContain("The process ends anyway");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"loop", "verticle", "worker"})
-    void waitsOnlyForTheStopsThatCanRunAfterAnExitWithoutAClose(String place) throws Exception {
-        assertThat(run(GivingUp.class, place, "exit", "slow"))
-                .contains("saved", "System.exit blocks a thread of Vert.x");
-    }
-
-    /** Exits on an event loop, while a node on another one needs some time for its handover. */
-    static final class Leaving {
-        private Leaving() {}
-
-        public static void main(String[] arguments) {
-            Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(8));
-            ShutdownHook.install(vertx, Duration.ofDays(1));
-            Context main = vertx.getOrCreateContext();
-            vertx.deployVerticle(context -> GossipNode.start(
-                                    vertx, new GossipNodeOptions().setListenAddress("127.0.0.1:0"))
-                            .onSuccess(node -> NodeInternals.of(node)
-                                    .beforeClose(
-                                            isClose -> {},
-                                            () -> vertx.timer(2_000)
-                                                    .onSuccess(later -> System.err.println("handed over")))))
-                    .await();
-            main.runOnContext(now -> System.exit(0));
+        assertThat(output.contains(ExitingApplication.FINISHED)).as(output).isEqualTo(finishes);
+        if (closes) {
+            assertThat(output).doesNotContain("The process ends anyway");
+        } else {
+            assertThat(output).contains("System.exit blocks a thread of Vert.x");
         }
-    }
-
-    @Test
-    void waitsForALeaveThatCanRun() throws Exception {
-        assertThat(run(Leaving.class)).contains("handed over");
-    }
-
-    /** Exits on an event loop, while the admin server, whose stop precedes the leave, needs some time on its own loop. */
-    static final class Administered {
-        private Administered() {}
-
-        public static void main(String[] arguments) {
-            Vertx vertx = Vertx.vertx();
-            ShutdownHook.install(vertx, Duration.ofDays(1));
-            new DedicatedEventLoop(vertx, DedicatedEventLoop.Purpose.ADMIN)
-                    .stopWithVertx(() -> vertx.timer(2_000).onSuccess(later -> System.err.println("admin stopped")));
-            vertx.runOnContext(now -> System.exit(0));
-        }
-    }
-
-    @Test
-    void waitsForAStopOnADedicatedLoop() throws Exception {
-        assertThat(run(Administered.class)).contains("admin stopped");
     }
 
     @Test

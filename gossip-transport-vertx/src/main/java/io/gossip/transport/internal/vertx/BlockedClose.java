@@ -5,11 +5,13 @@ import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.deployment.DeploymentContext;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -21,7 +23,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Vert.x waits for its event loops and for the task queues of its verticles, which run the handlers of workers and ordered blocking
  * tasks. It does not wait for an unordered task. The close proceeds until it needs the blocked thread, and this class tells whether
- * anything is still running: the {@code stop()} of a verticle, or one of the {@link CloseSteps}.
+ * anything is still running: the end of a verticle, or one of the {@link CloseSteps}.
+ *
+ * <p>A verticle ends in three steps: its {@code stop()}, its close hooks, and its current ordered task, which Vert.x interrupts and
+ * awaits. Only then does its parent begin to stop. Each step is judged by itself, because a deployment stays listed for ever if one
+ * of its instances is blocked.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -77,25 +83,57 @@ public final class BlockedClose {
 
     /** {@return whether a part of the close is under way on a context that is not blocked} */
     public boolean hasRunningStep() {
-        Stream<Context> stopping = vertx.deploymentManager().deployments().stream()
-                .filter(BlockedClose::isStopping)
-                .flatMap(deployment -> deployment.deployment().contexts().stream())
-                .filter(context -> !((ContextInternal) context).closeFuture().isClosed());
-        return Stream.concat(stopping, CloseSteps.of(vertx).contexts().stream()).anyMatch(this::canRun);
+        return CloseSteps.of(vertx).contexts().stream().anyMatch(this::canRun)
+                || vertx.deploymentManager().deployments().stream()
+                        .filter(BlockedClose::isStopping)
+                        .anyMatch(deployment ->
+                                isAnyEnding(deployment.deployment().contexts()));
+    }
+
+    private boolean isAnyEnding(Collection<Context> instances) {
+        // Instances share servers and pools, so the close hooks of one may need the thread of another.
+        boolean canHooksEnd = instances.stream().allMatch(instance -> canRun(instance) && hasFreeLoop(instance));
+        return instances.stream().filter(this::canRun).anyMatch(instance -> {
+            CloseFuture hooks = ((ContextInternal) instance).closeFuture();
+            if (!hooks.isClosed()) {
+                return true; // in stop()
+            }
+            return hooks.future().isComplete() ? hasRunningTask(instance) : canHooksEnd;
+        });
+    }
+
+    private boolean hasFreeLoop(Context context) {
+        return !((ContextInternal) context).nettyEventLoop().inEventLoop(thread);
+    }
+
+    /** Several tasks can meet the same fatal error, and every further call of exit blocks too. */
+    private static boolean hasRunningTask(Context context) {
+        try {
+            Object queue = field(context.getClass(), "executeBlockingTasks").get(context);
+            return field(Class.forName(TASK_QUEUE), "currentThread").get(queue) instanceof Thread worker
+                    && Stream.of(worker.getStackTrace())
+                            .noneMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
+        } catch (ReflectiveOperationException | InaccessibleObjectException | IllegalArgumentException hidden) {
+            return false; // otherwise every instance that has ended would delay the exit
+        }
+    }
+
+    private static Field field(Class<?> owner, String name) throws NoSuchFieldException {
+        Field field = owner.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     private boolean canRun(Context context) {
         return context.threadingModel() == ThreadingModel.EVENT_LOOP
-                ? !((ContextInternal) context).nettyEventLoop().inEventLoop(thread)
+                ? hasFreeLoop(context)
                 : !context.equals(blockedContext);
     }
 
     /** The parent of a blocked verticle never begins to stop. The field is read without its lock, which the blocked thread may hold. */
     private static boolean isStopping(DeploymentContext deployment) {
         try {
-            Field status = deployment.getClass().getDeclaredField("status");
-            status.setAccessible(true);
-            return status.getInt(deployment) == STOPPING;
+            return field(deployment.getClass(), "status").getInt(deployment) == STOPPING;
         } catch (ReflectiveOperationException | InaccessibleObjectException | IllegalArgumentException hidden) {
             return true; // a needless wait is better than a stop() that is cut short
         }
