@@ -232,13 +232,14 @@ class SingletonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"succeeds", "fails", "hangs"})
+    @ValueSource(strings = {"succeeds", "fails", "asks", "hangs"})
     void aStartThatOutlastsTheLeaseLeavesNothingRunning(String outcome) {
         Simulation.run(1, simulation -> {
             Member holder = new SingletonCluster(simulation, 3, 0).follower();
             SlowJob job = new SlowJob();
             simulation.await(holder.call(vertx -> {
                 vertx.setPeriodic(100, id -> vertx.eventBus().publish("work", ""));
+                vertx.eventBus().localConsumer("config", question -> vertx.setTimer(1_500, id -> question.reply("")));
                 return vertx.deployVerticle(new ClusterSingleton(ConsistentData.of(vertx), "job", token -> job));
             }));
             simulation.await(() -> job.active.size() == 3);
@@ -250,12 +251,28 @@ class SingletonTest {
             assertThat(job.active).as("from before the loss").isEmpty();
 
             simulation.await(holder.call(vertx -> Future.succeededFuture(job.resume.tryComplete(outcome))));
-            simulation.sleep(ofMillis(outcome.equals("hangs") ? 1_100 : 50));
+            simulation.sleep(ofMillis(outcome.equals("hangs") || outcome.equals("asks") ? 1_100 : 50));
             job.active.clear();
             simulation.sleep(ofSeconds(2));
             assertThat(job.active).as("from after the loss").isEmpty();
-            assertThat(job.stops).isEqualTo(outcome.equals("succeeds") ? 1 : 0);
+            assertThat(job.stops).isEqualTo(outcome.equals("hangs") ? 0 : 1);
             simulation.await(holder.stop());
+        });
+    }
+
+    @Test
+    void aStartThatFailsWithinTheLeaseIsNotStopped() {
+        Simulation.run(1, simulation -> {
+            Member holder = new SingletonCluster(simulation, 1, 0).leader();
+            SlowJob job = new SlowJob();
+            simulation.await(holder.call(vertx ->
+                    vertx.deployVerticle(new ClusterSingleton(ConsistentData.of(vertx), "job", token -> job))));
+            simulation.await(() -> job.active.contains("timer"));
+
+            simulation.await(holder.call(vertx -> Future.succeededFuture(job.resume.tryComplete("fails"))));
+            simulation.sleep(ofSeconds(15));
+
+            assertThat(job.stops).isZero();
         });
     }
 
@@ -272,6 +289,8 @@ class SingletonTest {
                     .compose(outcome -> work(context.owner()).compose(child -> switch (outcome) {
                         case "succeeds" -> Future.succeededFuture();
                         case "fails" -> Future.failedFuture("too late");
+                        case "asks" ->
+                            context.owner().eventBus().request("config", "").mapEmpty();
                         default -> Promise.promise().future();
                     }));
         }
