@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterView;
-import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
 import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
@@ -56,7 +56,8 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
 
     final Vertx vertx;
     final EventLoopExecutor loop;
-    final PeerId self;
+    final NodeIdentity member;
+    volatile PeerId self; // its run changes when this endpoint takes over from another
     final MessagingOptions options; // the options in effect; updates modify this object
     final ProxyAddressAliasTable addresses = new ProxyAddressAliasTable();
     final MessagingCounterRegistry counters = new MessagingCounterRegistry();
@@ -65,7 +66,8 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
     private final OptionalMetricsHolder metering;
     private final ClusterView view;
     private final String clusterId;
-    private final GossipService service;
+    private final Endpoints endpoints;
+    private final SplittableRandom random = new SplittableRandom();
     private final ByteStreamProvider sockets;
     private final ReconnectBackoff backoffs;
     private volatile PeerDirectory directory = PeerDirectory.EMPTY;
@@ -73,7 +75,6 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
     private volatile boolean closed;
     private MessagingLimitsSnapshot limits;
     private int port;
-    private boolean advertised;
     private @Nullable ExclusiveTcpPortClaim claim;
     private @Nullable TlsKeyPair certificate;
     private @Nullable MessagingMeters meters;
@@ -96,11 +97,10 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
         this.options = options;
         this.metering = metering;
         this.isProxy = isProxy;
-        SplittableRandom random = new SplittableRandom();
-        // The run id stays below 2^53, so that every JSON parser reads it exactly.
-        self = PeerId.of(view.current().self(), isProxy ? 0 : random.nextLong(1, 1L << 53));
+        member = view.current().self();
+        self = newRun();
         clusterId = view.current().clusterId();
-        service = GossipService.create(vertx, environment.addressPrefix());
+        endpoints = Endpoints.of(vertx, environment.addressPrefix());
         address = HostPort.parse("listenAddress", options.getListenAddress());
         limits = options.limits();
         MessagingTls tls = options.getTls();
@@ -115,7 +115,15 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
         backoffs = new ReconnectBackoff(this::limits, random);
     }
 
-    /** Called once the endpoint listens and is advertised, before the first membership update. */
+    /** The run id stays below 2^53, so that every JSON parser reads it exactly. */
+    private PeerId newRun() {
+        return PeerId.of(member, isProxy ? 0 : random.nextLong(1, 1L << 53));
+    }
+
+    /** Called when {@link #self} has a new run. Nothing of the previous one may be sent afterwards. */
+    void restarted(String reason) {}
+
+    /** Called once the endpoint listens and is advertised, before the first membership update, and again with each new set of meters. */
     abstract void opened(@Nullable MessagingMeters meters);
 
     /** Recomputes the routes after the peers or the reachable addresses have changed. */
@@ -147,15 +155,18 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
                     port = actualPort;
                     MessagingAdvertisement advertisement = advertisement(options);
                     address = advertisement.address();
-                    return advertise(advertisement);
+                    warnIfUnreachable();
+                    if (endpoints.add(this)) {
+                        LOG.log(
+                                Level.WARNING,
+                                "The " + this + " at " + address
+                                        + " replaces an earlier one of this member, which cannot send or receive until the new one is closed."
+                                        + " Unless this is a redeployment, call join once and share its result");
+                    }
+                    return endpoints.advertise(this, advertisement);
                 })
                 .compose(published -> {
-                    meters = metering.meters(
-                            clusterId,
-                            self.nodeId(),
-                            counters,
-                            isProxy ? MessagingCounter.OF_PROXY : MessagingCounter.OF_NODE);
-                    opened(meters);
+                    registerMeters();
                     view.onChange(this::follow);
                     follow(view.current());
                     return Future.<Void>succeededFuture();
@@ -164,12 +175,62 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
                         .transform(done -> Future.failedFuture(failure)));
     }
 
+    private void warnIfUnreachable() {
+        boolean isDialed = isProxy || options.getProxies().isEmpty();
+        String gossipHost = member.gossipAddress().host();
+        if (isDialed && isLoopback(address.host()) && !isLoopback(gossipHost)) {
+            LOG.log(
+                    Level.WARNING,
+                    "Other machines cannot reach the messaging address " + address
+                            + ", so their messages to this member never arrive. Set listenAddress in MessagingOptions, for example to "
+                            + new HostPort(gossipHost, 0));
+        }
+    }
+
+    private static boolean isLoopback(String host) {
+        return host.equalsIgnoreCase("localhost")
+                || new HostPort(host, 1)
+                        .literal()
+                        .filter(literal -> literal.isIpv6() ? literal.host().equals("::1") : literal.ip()[0] == 127)
+                        .isPresent();
+    }
+
+    private void registerMeters() {
+        if (meters != null) {
+            meters.close();
+        }
+        meters = metering.meters(
+                clusterId, self.nodeId(), counters, isProxy ? MessagingCounter.OF_PROXY : MessagingCounter.OF_NODE);
+        opened(meters);
+    }
+
+    /**
+     * Called on the active endpoint when another one of this member has closed. That has removed the meters, which have the same names.
+     * If it had replaced this endpoint, the peers have forgotten which of its messages they had, so a new run begins.
+     */
+    final void otherClosed(boolean hadReplacedThis) {
+        if (closed) {
+            return;
+        }
+        registerMeters();
+        if (hadReplacedThis) {
+            String reason = this + " takes over from a later one that was closed; no action is needed";
+            self = newRun();
+            server.retain(peer -> false, reason);
+            restarted(reason);
+            endpoints
+                    .advertise(this, advertisement(options))
+                    .onFailure(failure -> LOG.log(
+                            closed ? Level.DEBUG : Level.WARNING,
+                            "The " + this + " cannot advertise its address again: " + failure.getMessage()));
+        }
+    }
+
     /** Withdraws the advertisement and closes all connections. Unacknowledged messages fail. */
     final Future<Void> close() {
         return close(closedReason());
     }
 
-    @SuppressWarnings("deprecation") // serveMessages is meant for this module
     private Future<Void> close(String reason) {
         closed = true;
         if (meters != null) {
@@ -178,7 +239,7 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
         onClose(reason);
         server.close(reason);
         Future<Void> withdrawn = // fails if the gossip verticle has already stopped
-                advertised ? service.serveMessages(null).otherwiseEmpty() : Future.succeededFuture();
+                endpoints.remove(this).otherwiseEmpty();
         return Future.join(withdrawn, sockets.close(), view.close())
                 .<Void>mapEmpty()
                 .onComplete(done -> {
@@ -248,12 +309,6 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
         return proxies.stream().map(proxy -> HostPort.parse("a proxy", proxy)).toList();
     }
 
-    @SuppressWarnings("deprecation") // serveMessages is meant for this module
-    private Future<Void> advertise(MessagingAdvertisement advertisement) {
-        advertised = true;
-        return service.serveMessages(advertisement.toText());
-    }
-
     /**
      * Applies the options that can change at run time: all of them, or none on failure.
      *
@@ -274,7 +329,7 @@ abstract class AbstractMessagingEndpoint implements ReconnectingDialer.Listener,
         }
         MessagingAdvertisement advertisement = advertisement(newOptions);
         return reloadTls(switchesTls ? previous : files)
-                .compose(renewed -> advertise(advertisement))
+                .compose(renewed -> endpoints.advertise(this, advertisement))
                 .recover(failure -> reloadTls(previous).transform(done -> Future.failedFuture(failure)))
                 .map(published -> {
                     applied.forEach(option -> options.values().copy(option, newOptions.values()));

@@ -27,7 +27,7 @@ public final class DeliveryException extends RuntimeException {
         PEER_GONE,
         /** No reply arrived before the timeout. The request may have been delivered. */
         NO_REPLY,
-        /** The node was closed before the peer acknowledged or replied. The message may have been delivered. */
+        /** The node was closed, or replaced by a later join, before the peer acknowledged or replied. The message may have been delivered. */
         CLOSED
     }
 

@@ -124,6 +124,9 @@ public final class MessageNode {
     /**
      * Adds messaging to a member whose {@link GossipVerticle} is already deployed.
      *
+     * <p>A member has one messaging address, so join once and share the node. A second join logs a warning and replaces the first node,
+     * which cannot send or receive until the second is closed.
+     *
      * @param vertx the instance in which the verticle is deployed
      * @param addressPrefix the event bus address prefix of the verticle
      * @param options the configuration, which is copied

@@ -49,7 +49,7 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
         sender = new RetransmittingMessageSender(this, channels);
         messenger = new MessageNodeSendOperations(this, sender, replies);
         receiver = new ReliableReceiver<>(
-                self,
+                () -> self,
                 loop,
                 this::limits,
                 counters,
@@ -71,6 +71,11 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
         resendTimer.cancel();
         long ticks = Math.max(1, options.getResendDelay().toMillis() / RetransmittingMessageSender.RESEND_TICKS);
         resendTimer = TimerHandleFactory.setPeriodic(vertx, ticks, timer -> sender.resendStalled());
+    }
+
+    @Override
+    void restarted(String reason) {
+        sender.restart(reason, this::route);
     }
 
     @Override

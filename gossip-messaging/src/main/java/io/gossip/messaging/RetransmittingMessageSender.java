@@ -345,6 +345,23 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
                         "The node was closed before " + peer
                                 + " acknowledged the message, which may have been delivered."
                                 + " Wait for sends to complete before close(), or raise closeTimeout."));
+        closePaths(reason);
+    }
+
+    /** Discards the connections and messages of the previous run. The messages fail last, because their handlers may send again. */
+    void restart(String reason, Runnable route) {
+        List<PeerRetransmissionQueue> previous = List.copyOf(queues.values());
+        queues.clear();
+        closePaths(reason);
+        route.run();
+        DeliveryException failure = new DeliveryException(
+                Reason.CLOSED,
+                "A later join replaced this node before the message was acknowledged. It may have been delivered."
+                        + " The node works again, so resend it if a duplicate is harmless.");
+        previous.forEach(queue -> giveUp(queue.peer(), queue.removeAll(), message -> failure));
+    }
+
+    private void closePaths(String reason) {
         paths.values().forEach(path -> path.link().close(reason));
         paths.clear();
         pathOf.clear();

@@ -98,7 +98,7 @@ class SlowReaderIT {
     private ReliableReceiver<Frame.Data> newReceiver() {
         Promise<ReliableReceiver<Frame.Data>> created = Promise.promise();
         context.runOnContext(turn -> created.complete(new ReliableReceiver<>(
-                SELF,
+                () -> SELF,
                 new EventLoopExecutor(context, false, IllegalStateException::new),
                 options::limits,
                 counters,

@@ -84,7 +84,7 @@ class UnreadAcknowledgementsIT {
         Promise<NetServer> listening = Promise.promise();
         context.runOnContext(turn -> {
             ReliableReceiver<Frame.Data> receiver = new ReliableReceiver<>(
-                    SELF,
+                    () -> SELF,
                     new EventLoopExecutor(context, false, IllegalStateException::new),
                     MessagingCluster.options()::limits,
                     counters,

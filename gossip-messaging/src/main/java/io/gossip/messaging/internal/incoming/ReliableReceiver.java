@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * <p>Confined to one event loop.
  */
 public final class ReliableReceiver<T> {
-    private final PeerId self;
+    private final Supplier<PeerId> self;
     private final Context context;
     private final MessagingCounterRegistry counters;
     private final Consumer<Frame.Data> replies;
@@ -83,7 +83,7 @@ public final class ReliableReceiver<T> {
      * @param replies receives the replies to requests
      */
     public ReliableReceiver(
-            PeerId self,
+            Supplier<PeerId> self,
             EventLoopExecutor loop,
             Supplier<MessagingLimitsSnapshot> limits,
             MessagingCounterRegistry counters,
@@ -161,7 +161,7 @@ public final class ReliableReceiver<T> {
     }
 
     private void requestRetransmission(Source source) {
-        source.last.send(new Frame.Ack(self, source.peer, 0, new long[0]));
+        source.last.send(new Frame.Ack(self.get(), source.peer, 0, new long[0]));
     }
 
     /** Handles a new connection, and pauses it if the buffer is full. */
@@ -221,14 +221,14 @@ public final class ReliableReceiver<T> {
         }
         source.acknowledge(sequence);
         if (source.pendingAckCount == FrameCodec.MAX_ACKED) {
-            source.last.send(new Frame.Ack(self, source.peer, 0, source.takePendingAcks()));
+            source.last.send(new Frame.Ack(self.get(), source.peer, 0, source.takePendingAcks()));
         }
     }
 
     private void flushAcks() {
         for (Source source : pendingAcks) {
             if (source.pendingAckCount > 0) {
-                source.last.send(new Frame.Ack(self, source.peer, 0, source.takePendingAcks()));
+                source.last.send(new Frame.Ack(self.get(), source.peer, 0, source.takePendingAcks()));
             }
         }
         pendingAcks.clear();
