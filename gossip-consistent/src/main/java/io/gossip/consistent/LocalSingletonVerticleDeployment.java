@@ -78,7 +78,7 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
 
     private volatile @Nullable VerticleTreeUndeployer tree;
 
-    /** Whether the verticle's requests and clients were closed during its start(). That fails a start which is not at fault. */
+    /** Whether the verticle's clients and servers were closed during its start(). That fails a start which is not at fault. */
     private volatile boolean isStartAbandoned;
 
     /** Creates a deployer without deploying. {@code node} runs tasks on the node's context. */

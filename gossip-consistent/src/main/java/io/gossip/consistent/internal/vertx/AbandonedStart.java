@@ -59,13 +59,18 @@ final class AbandonedStart {
         }
         abortChildren.run();
         for (Object each : hooks) {
-            if (each instanceof Closeable hook && resources.remove(hook)) {
+            if (each instanceof Closeable hook && !isRequest(hook) && resources.remove(hook)) {
                 CloseFuture single = new CloseFuture(); // catches what the hook throws
                 single.add(hook);
                 single.close();
             }
         }
         TimerHandleFactory.setTimer(EventLoops.beside(verticle), SWEEP_MILLIS, this::sweep);
+    }
+
+    /** Closing an event bus request only discards its reply, so start(), and with it stop(), would wait for the request's timeout. */
+    private static boolean isRequest(Closeable hook) {
+        return hook.getClass().getName().equals("io.vertx.core.eventbus.impl.ReplyHandler");
     }
 
     private static List<?> hooksOf(CloseFuture resources) throws ReflectiveOperationException {
