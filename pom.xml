@@ -81,8 +81,11 @@
     <microraft.version>0.9</microraft.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- Brings Netty and Jackson too. Never a version range: newer ones are listed but do not resolve whole. -->
+    <!-- Brings Jackson too. Never a version range: newer ones are listed but do not resolve whole. -->
     <vertx.version>5.2.3</vertx.version>
+    <!-- Ahead of the other modules of Vert.x, for its Netty, which limits unread TLS control output. Change the two together. -->
+    <vertx-core.version>5.2.5</vertx-core.version>
+    <netty.version>4.2.22.Final</netty.version>
     <zstd-jni.version>1.6.0-2</zstd-jni.version>
 
     <!-- Tests -->
@@ -171,13 +174,30 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Manages Netty and Jackson as well; a version given directly below wins over the imported one. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- Manages Jackson as well; a version given directly below wins over the imported one. -->
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-stack-depchain</artifactId>
         <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx-core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core-logging</artifactId>
+        <version>${vertx-core.version}</version>
       </dependency>
 
       <!-- Modules of this build -->
@@ -1018,6 +1038,8 @@
       <id>oldest-vertx</id>
       <properties>
         <vertx.version>5.0.0</vertx.version>
+        <vertx-core.version>5.0.0</vertx-core.version>
+        <netty.version>4.2.1.Final</netty.version>
       </properties>
     </profile>
 

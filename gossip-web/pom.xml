@@ -24,6 +24,11 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-eventbus</artifactId>
     </dependency>
+    <!-- Declared here, or an application would get the older version that vertx-web names. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>

@@ -19,7 +19,7 @@
   <properties>
     <gossip.version>0.8.0-SNAPSHOT</gossip.version>
     <!-- Needed with Spring Boot 3, which manages Netty 4.1. -->
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
   </properties>
 
   <dependencyManagement>
