@@ -72,7 +72,8 @@ public interface ClusterView {
     /**
      * Adds a handler for changes to the keys with a prefix, on all members including the local one. After a
      * {@linkplain #onReset reset}, it receives one event for each key that differs. The removal of a member produces no
-     * key events; use {@link #onMembers} to detect it.
+     * key events; use {@link #onMembers} to detect it. Existing keys are not reported, and neither is the later removal
+     * of a deleted key's tombstone.
      *
      * <p>After a long partition, the node may fetch a member's keys again, and {@link #current()} lacks some of them meanwhile. The
      * handler receives only those that have changed, and the deleted ones as expired once the transfer has ended. Keys that the node

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the events that a view passes to its handlers. */
 class ClusterViewHandlersTest {
+    private static final KeyChange WITH_TTL = new KeyChange("ttl", "", 1, KeyChange.Kind.DELETE_AFTER_TTL);
+    private static final KeyChange DELETION = new KeyChange("deleted", "", 2, KeyChange.Kind.DELETED);
+
     private final ScriptedNode node = new ScriptedNode();
 
     @AfterEach
@@ -93,6 +97,55 @@ class ClusterViewHandlersTest {
                 .containsExactly(
                         new KeyEvent(B, "gone", "1", 1, KeyChange.Kind.EXPIRED),
                         new KeyEvent(B, "new", "3", 9, KeyChange.Kind.SET));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void reportsTheExpiryOfAValueButNotOfATombstone(boolean isReset, boolean isSkipped) {
+        List<KeyEvent> reported = new CopyOnWriteArrayList<>();
+        ClusterView view = watchAfterADeletion(reported);
+        List<KeyChange> expired = List.of(
+                new KeyChange("ttl", "", 1, KeyChange.Kind.EXPIRED),
+                new KeyChange("deleted", "", 2, KeyChange.Kind.EXPIRED));
+        KeysPublication collection = new KeysPublication(3, "c", B, isReset, 2, 2, isReset ? List.of() : expired);
+
+        if (isSkipped) {
+            node.miss(collection);
+        } else {
+            node.publish(collection);
+        }
+        node.publish(Samples.keys(4, A, Samples.set("last", "", 1)));
+        node.assertCatchesUp(view);
+
+        assertThat(reported)
+                .extracting(event -> event.key() + " " + event.kind())
+                .containsExactlyInAnyOrder("ttl EXPIRED", "last SET");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void doesNotRepeatADeletionAfterANewTransfer(boolean tombstoneReturns) {
+        List<KeyEvent> reported = new CopyOnWriteArrayList<>();
+        ClusterView view = watchAfterADeletion(reported);
+        KeyChange last = Samples.set("last", "", 3);
+
+        node.miss(Samples.removed(3, B));
+        node.miss(Samples.joined(4, B));
+        node.publish(Samples.keys(5, B, WITH_TTL));
+        node.assertCatchesUp(view);
+        node.publish(tombstoneReturns ? Samples.keys(6, B, DELETION, last) : Samples.keys(6, B, last));
+        node.assertCatchesUp(view);
+
+        assertThat(reported).extracting(KeyEvent::key).containsExactly("last");
+    }
+
+    private ClusterView watchAfterADeletion(List<KeyEvent> reported) {
+        ClusterView view = node.follow();
+        node.publish(Samples.joined(1, B));
+        node.publish(Samples.keys(2, B, WITH_TTL, DELETION));
+        node.assertCatchesUp(view);
+        view.onKeys("", reported::add);
+        return view;
     }
 
     @Test

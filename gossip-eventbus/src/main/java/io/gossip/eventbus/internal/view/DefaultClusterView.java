@@ -150,7 +150,7 @@ public final class DefaultClusterView implements ClusterView {
         SnapshotUpdate before = latest;
         if (!closed && before != null && next.endsRefillsOf(before)) {
             latest = next;
-            keys.call(new KeyPrefixWatcher.Batch(next, List.of(), false));
+            keys.call(new KeyPrefixWatcher.Batch(before.picture(), next, List.of(), false));
             return;
         }
         if (closed || (before != null && (next.isCoveredBy(before) || isFromReplacedMember(next, before)))) {
@@ -184,10 +184,10 @@ public final class DefaultClusterView implements ClusterView {
         publications.call(publication);
         if (publication instanceof MembersPublication change) {
             members.call(change);
-            keys.call(new KeyPrefixWatcher.Batch(next, List.of(), false));
+            keys.call(new KeyPrefixWatcher.Batch(before, next, List.of(), false));
         } else if (publication instanceof KeysPublication change && !keys.isEmpty()) {
             KeysPublication reported = change.reset() ? withoutReset(before, change, next.picture()) : change;
-            keys.call(new KeyPrefixWatcher.Batch(next, List.of(reported), change.reset()));
+            keys.call(new KeyPrefixWatcher.Batch(before, next, List.of(reported), change.reset()));
         }
     }
 
@@ -199,7 +199,7 @@ public final class DefaultClusterView implements ClusterView {
             SnapshotDiffCalculator.members(before, after).ifPresent(members::call);
         }
         if (!keys.isEmpty()) {
-            keys.call(new KeyPrefixWatcher.Batch(next, SnapshotDiffCalculator.keys(before, after), true));
+            keys.call(new KeyPrefixWatcher.Batch(before, next, SnapshotDiffCalculator.keys(before, after), true));
         }
     }
 

@@ -4,6 +4,7 @@ package io.gossip.eventbus.internal.view;
 import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
+import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.KeyEvent;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
@@ -11,6 +12,7 @@ import io.vertx.core.Handler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Passes the changes of the keys with a prefix to one handler.
@@ -19,13 +21,26 @@ import java.util.Map;
  * transfer. Such a key is reported as expired only if it is still missing afterwards, and not at all if it returns unchanged. Each
  * handler has its own missing keys, because one that was added during the transfer has never seen them.
  *
+ * <p>The end of a tombstone is never reported, because the key was already deleted.
+ *
  * <p><b>Threads:</b> confined to the view's context, except for {@link #close}.
  */
 final class KeyPrefixWatcher implements Handler<KeyPrefixWatcher.Batch> {
-    /** The key changes of one update, and whether they were inferred by comparing snapshots. */
-    record Batch(SnapshotUpdate update, List<KeysPublication> publications, boolean isInferred) {}
+    /** The key changes that lead from a snapshot to an update, and whether they were inferred by comparing the two. */
+    record Batch(ClusterPicture before, SnapshotUpdate update, List<KeysPublication> publications, boolean isInferred) {
+        /** Returns the deletion whose tombstone a change removes, or empty for any other change. */
+        Optional<KeyChange> collectedDeletion(NodeIdentity member, KeyChange change) {
+            if (change.kind() != KeyChange.Kind.EXPIRED) {
+                return Optional.empty();
+            }
+            return before.member(member)
+                    .flatMap(known -> known.entry(change.key()))
+                    .map(KeyChange::of)
+                    .filter(old -> old.kind() == KeyChange.Kind.DELETED && old.version() == change.version());
+        }
+    }
 
-    /** The keys of one member that the handler knows and the snapshot lacks. */
+    /** The keys of one member that the handler knows and the snapshot lacks. A value is held as its expiry, and a tombstone as its deletion. */
     private static final class Missing {
         final Map<String, KeyChange> keys = new LinkedHashMap<>();
         long maxVersion;
@@ -63,10 +78,14 @@ final class KeyPrefixWatcher implements Handler<KeyPrefixWatcher.Batch> {
     }
 
     private void changed(NodeIdentity member, KeyChange change, Batch batch) {
+        Optional<KeyChange> deletion = batch.collectedDeletion(member, change);
         if (batch.isInferred()
                 && change.kind() == KeyChange.Kind.EXPIRED
                 && mayReturn(member, change.version(), batch.update())) {
-            missing.computeIfAbsent(member, none -> new Missing()).add(change);
+            missing.computeIfAbsent(member, none -> new Missing()).add(deletion.orElse(change));
+            return;
+        }
+        if (deletion.isPresent()) {
             return;
         }
         Missing ofMember = missing.get(member);
@@ -86,7 +105,9 @@ final class KeyPrefixWatcher implements Handler<KeyPrefixWatcher.Batch> {
         if (mayReturn(member, ofMember.maxVersion, update)) {
             return ofMember.keys.isEmpty();
         }
-        ofMember.keys.values().forEach(change -> report(member, change));
+        ofMember.keys.values().stream()
+                .filter(change -> change.kind() == KeyChange.Kind.EXPIRED)
+                .forEach(change -> report(member, change));
         return true;
     }
 
