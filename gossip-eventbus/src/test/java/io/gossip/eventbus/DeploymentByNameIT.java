@@ -80,6 +80,13 @@ class DeploymentByNameIT {
     }
 
     @Test
+    void advisesAParentWithSeveralInstancesToDeployTheMemberOnce() {
+        assertThat(Waiting.failure(vertx.deployVerticle(
+                        () -> context -> deploy(ownNode("gossip")), new DeploymentOptions().setInstances(4))))
+                .hasMessageContaining("deploy it once");
+    }
+
+    @Test
     void advisesOneInstance() {
         assertThat(Waiting.failure(vertx.deployVerticle(
                         NAME,

@@ -37,7 +37,8 @@ public final class VertxLocalMemberRegistry {
         if (members(vertx).putIfAbsent(addresses.prefix(), member) != null) {
             String advice = instances > 1
                     ? "deploy one instance instead of " + instances + ", because one serves all event loops"
-                    : "set a different addressPrefix";
+                    : "deploy it once, from a verticle that has one instance, because it serves all event loops"
+                            + " (see docs/guides/verticles.md). If you want a second member in this process, set a different addressPrefix";
             throw new IllegalStateException("address prefix '" + addresses.prefix()
                     + "' is already used by another GossipVerticle in this Vert.x instance: " + advice);
         }
