@@ -7,7 +7,6 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
-import io.gossip.testkit.ChildProcess;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
@@ -17,11 +16,6 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.Proxy;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,38 +29,20 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Compiles each Java block of the README and runs it in a process of its own, which joins a member of this JVM. The
+ * Runs the README's blocks in a process of its own, which joins a member of this JVM. The
  * settings of the process keep it apart from other members on the machine.
  */
 @Tag("smoke")
 final class ReadmeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS);
     private static final String VERTICLES = "Verticles in your application";
-    private static final String JAVA_BLOCK = "```java\\R(.*?)```";
-    private static final String TEMPLATE = """
-            import io.gossip.cluster.*;
-            import io.gossip.eventbus.*;
-            import io.gossip.transport.*;
-            import io.gossip.web.*;
-            import io.vertx.core.*;
-
-            class Readme {
-                public static void main(String[] args) throws Exception {
-                    // The program ends with the test's JVM. Until then, it must keep running although main has returned.
-                    ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(0));
-                    CODE
-                }
-            }
-            """;
 
     private final int port = FreePorts.next();
     private final Deque<Runnable> cleanup = new ArrayDeque<>();
-
-    @TempDir
-    Path directory;
 
     @AfterEach
     void close() {
@@ -80,7 +56,7 @@ final class ReadmeIT {
         GossipVerticle seed = new GossipVerticle(new GossipOptions().setNode(seedOptions()));
         Waiting.result(vertx.deployVerticle(seed));
 
-        Program program = run("Vertx vertx = Vertx.vertx();\n" + quote(VERTICLES, JAVA_BLOCK), seed.node());
+        Program program = run("verticles", seed.node());
 
         assertSeesBothMembers(program);
     }
@@ -90,7 +66,7 @@ final class ReadmeIT {
         program.awaitLine("live: .*reader.*seed.*");
         Waiting.untilPasses(
                 TIMEOUT,
-                () -> assertThat(new JsonObject(get(url)).getJsonArray("members"))
+                () -> assertThat(new JsonObject(Program.get(url)).getJsonArray("members"))
                         .map(member -> ((JsonObject) member).getJsonObject("id").getString("node_id"))
                         .containsExactlyInAnyOrder("reader", "seed"));
     }
@@ -105,10 +81,9 @@ final class ReadmeIT {
                 .consumer("greetings", message -> received.add(message.body()))
                 .completion());
 
-        String bothBlocks = quote("The cluster manager", JAVA_BLOCK)
-                .replace("// The block above can go here.", quote(VERTICLES, JAVA_BLOCK));
-        Program program = run(bothBlocks, Objects.requireNonNull(seed.node()));
+        Program program = run("manager", Objects.requireNonNull(seed.node()));
 
+        program.awaitLine(".*GOSSIP_DEFAULTS.*");
         program.awaitLine("hello");
         assertSeesBothMembers(program);
         Waiting.until(() -> received.contains("hello"), () -> received);
@@ -117,6 +92,16 @@ final class ReadmeIT {
                 new DeploymentOptions().setConfig(JsonObject.of("useManagerNode", true))));
         Waiting.result(ClusterView.follow(vertx, "gossip")
                 .compose(view -> view.await(picture -> picture.liveMembers().size() == 2, TIMEOUT)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"listen-addr=10000, HOST:PORT", "secret-file=missing, no such file"})
+    void aBadSettingEndsTheProcessWithItsCause(String setting, String cause) {
+        try (Program program = new Program("-Dgossip." + setting, Readme.class.getName(), "manager")) {
+            program.awaitLine(".*" + cause + ".*");
+            program.awaitEnd();
+            assertThat(program.exitStatus()).isEqualTo(1);
+        }
     }
 
     private static GossipNodeOptions seedOptions() {
@@ -137,46 +122,15 @@ final class ReadmeIT {
         return found.group(1);
     }
 
-    private static String get(String url) throws IOException {
-        URLConnection connection = URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-        connection.setReadTimeout((int) TIMEOUT.toMillis());
-        try (InputStream body = connection.getInputStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    private Program run(String code, GossipNode seed) throws IOException {
-        Path source = Files.writeString(directory.resolve("Readme.java"), TEMPLATE.replace("CODE", code));
-        Program program = new Program(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
+    private Program run(String blocks, GossipNode seed) {
+        Program program = new Program(
                 "-Dgossip.node-id=reader",
                 "-Dgossip.listen-addr=127.0.0.1:" + port,
                 "-Dgossip.cluster-id=" + seed.clusterId(),
-                "-Dgossip.gossip-addr=127.0.0.1:0",
                 "-Dgossip.seed=" + seed.self().gossipAddress(),
-                "-Dgossip.phi-threshold=1000",
-                "-Dgossip.silence-timeout=0s",
-                "-cp",
-                System.getProperty("java.class.path"),
-                source.toString()));
+                Readme.class.getName(),
+                blocks);
         cleanup.push(program::kill);
         return program;
-    }
-
-    private static final class Program extends ChildProcess {
-        private final List<String> lines = new CopyOnWriteArrayList<>();
-
-        Program(List<String> command) {
-            super("the README's code", command, ProcessBuilder.Redirect.INHERIT, TIMEOUT);
-            readLines(lines::add, () -> {});
-        }
-
-        void awaitLine(String pattern) {
-            Waiting.until(
-                    () -> !handle().isAlive() || lines.stream().anyMatch(line -> line.matches(pattern)), () -> lines);
-            assertThat(lines).anyMatch(line -> line.matches(pattern));
-        }
     }
 }
