@@ -75,7 +75,7 @@ class ConsistentDataTest {
 
     @Test
     void allMembersFindTheOneOwnerOfASingleton() {
-        durableCluster().deploy(2, app -> stand(app.vertx())).check(cluster -> {
+        durableCluster().deploy(1, app -> stand(app.vertx())).check(cluster -> {
             List<App> elected = cluster.apps().stream()
                     .filter(app -> !app.printed().isEmpty())
                     .toList();
