@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Streams cluster changes to a web page over the Vert.x Web event bus bridge. The bridge permits only the two outbound
  * JSON addresses, because anyone who could send to {@code gossip.service} could write this member's keys.
  *
- * <p>Run it, open http://127.0.0.1:8080/, and start {@link DiscoverServices} with
- * {@code 127.0.0.1:10002 127.0.0.1:10001}.
+ * <p>Run it, open http://127.0.0.1:8080/, and start {@link EmbedInYourApplication} with
+ * {@code GOSSIP_GOSSIP_ADDR=127.0.0.1:0 GOSSIP_SEED=127.0.0.1:10001}.
  */
 public final class BridgeToBrowser extends VerticleBase {
     private static final String PAGE = "io/gossip/examples/bridge.html";

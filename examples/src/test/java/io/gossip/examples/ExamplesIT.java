@@ -4,16 +4,15 @@ package io.gossip.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.KeyEvent;
 import io.gossip.eventbus.MembersPublication;
-import io.gossip.eventbus.ServiceOffer;
-import io.gossip.eventbus.ServiceProvider;
-import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
@@ -59,11 +58,21 @@ final class ExamplesIT {
     }
 
     @Test
-    void anApplicationJoinsAndSetsAKey() throws Exception {
-        await(EmbedInYourApplication.join(here, options("here")));
+    void theTutorialCallsItsServiceAndLeavesAtSigterm() throws Exception {
+        await(here.deployVerticle(new GossipVerticle(options("here"))));
+        ClusterView view = await(ClusterView.follow(here, "gossip"));
+        try (Program program = new Program(
+                "-Dgossip.node-id=one",
+                "-Dgossip.seed=" + view.current().self().gossipAddress(),
+                EmbedInYourApplication.class.getName())) {
+            program.awaitLine("hello from one");
+            await(view.await(picture -> !picture.providers("greeter").isEmpty(), Program.TIMEOUT));
 
-        assertThat(await(GossipService.create(here, "gossip").get("color")).value())
-                .isEqualTo("red");
+            program.terminate();
+
+            await(view.await(
+                    picture -> picture.member("one").orElseThrow().state() == MemberState.LEFT, Program.TIMEOUT));
+        }
     }
 
     @Test
@@ -147,24 +156,8 @@ final class ExamplesIT {
     }
 
     @Test
-    void waitsForEnoughProviders() throws Exception {
-        await(here.deployVerticle(new GossipVerticle(options("here"))));
-        ServiceRegistry services = await(DiscoverServices.registry(here));
-        Future<List<ServiceProvider>> enough = DiscoverServices.awaitProviders(services);
-        String seedNode = await(GossipService.create(here, "gossip").snapshot())
-                .self()
-                .gossipAddress()
-                .toString();
-        for (int shard = 0; shard < 2; shard++) {
-            assertThat(enough.isComplete()).isFalse();
-            GossipOptions store = options("store" + shard).setAddressPrefix("store" + shard);
-            store.setService(new ServiceOffer("storage", shard, null)).getNode().addSeedNode(seedNode);
-            await(there.deployVerticle(new GossipVerticle(store)));
-        }
-
-        assertThat(await(enough))
-                .extracting(provider -> provider.member().nodeId())
-                .containsExactly("store0", "store1");
+    void aRolloutFailsNoRequest() {
+        assertThat(DiscoverServices.rollOut()).containsOnlyKeys("version 1", "version 2");
     }
 
     @Test
