@@ -4,7 +4,6 @@ package io.gossip.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,17 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks every Java block of the README and the manual. A block that follows {@code <!-- example:Name -->} must be a
- * quotation from that program in this module. A name with a slash is the path of a file in this module's directory, and
- * may be quoted in XML too. Any other Java block must compile as the body of a method, with the imports and variables of
- * {@link #TEMPLATE}.
+ * Checks that every Java block of the README and the manual is a quotation of code that a test runs. The comment
+ * {@code <!-- example:Name -->} before a block names a class of this module. A name with a slash is the path of a file from this
+ * module's directory, and may be quoted in XML too.
  */
 class ManualExamplesTest {
     // Surefire runs a module's tests in the module's own folder.
@@ -34,50 +28,8 @@ class ManualExamplesTest {
     private static final Pattern BLOCK = Pattern.compile(
             "(?:<!-- example:(?<program>\\S+) -->\\s+```\\w+|```java)\\n(?<code>.*?)\\n *```", Pattern.DOTALL);
 
-    private static final String TEMPLATE = """
-            import io.gossip.cluster.*;
-            import io.gossip.consistent.*;
-            import io.gossip.eventbus.*;
-            import io.gossip.eventbus.resolver.*;
-            import io.gossip.messaging.*;
-            import io.gossip.transport.*;
-            import io.gossip.web.*;
-            import io.micrometer.core.instrument.MeterRegistry;
-            import io.vertx.core.*;
-            import io.vertx.core.buffer.*;
-            import io.vertx.core.http.*;
-            import io.vertx.core.json.*;
-            import io.vertx.ext.auth.User;
-            import io.vertx.ext.bridge.*;
-            import io.vertx.ext.healthchecks.*;
-            import io.vertx.ext.web.*;
-            import io.vertx.ext.web.handler.*;
-            import io.vertx.ext.web.handler.sockjs.*;
-            import io.vertx.ext.web.healthchecks.*;
-            import io.vertx.ext.web.sstore.*;
-            import java.time.*;
-            import java.util.*;
-            import java.util.concurrent.TimeUnit;
-
-            class Example {
-                Vertx vertx;
-                ClusterView view;
-                GossipService service;
-                GossipClusterManager manager;
-                MeterRegistry registry;
-                Router router;
-
-                void run() throws Exception {
-            CODE
-                }
-            }
-            """;
-
     /** A Java block; {@code program} is empty unless it is a quotation. */
     private record Block(String page, String program, String code) {}
-
-    @TempDir
-    Path directory;
 
     @Test
     void quotationsMatchTheirPrograms() throws IOException {
@@ -92,36 +44,18 @@ class ManualExamplesTest {
     }
 
     @Test
-    void allOtherBlocksCompile() throws IOException {
-        List<Block> snippets =
-                blocks().stream().filter(block -> block.program().isEmpty()).toList();
-
-        assertThat(snippets).isNotEmpty();
-        assertThat(compilerOutput(snippets)).isEmpty();
+    void everyJavaBlockIsAQuotation() throws IOException {
+        assertThat(blocks())
+                .filteredOn(block -> block.program().isEmpty())
+                .as("blocks without an example: comment; run them in a test with ManualCluster")
+                .isEmpty();
     }
 
     @Test
-    void reportsACallOfAMissingMethodWithItsPage() throws IOException {
-        Block wrong = new Block("some-page.md", "", "view.noSuchMethod();");
-
-        assertThat(compilerOutput(List.of(wrong))).contains("some_page_md", "noSuchMethod");
-    }
-
-    private String compilerOutput(List<Block> snippets) throws IOException {
-        List<Path> sources = new ArrayList<>();
-        for (Block block : snippets) {
-            String name = block.page().replaceAll("\\W", "_") + "_" + sources.size();
-            String source = TEMPLATE.replace("Example", name).replace("CODE", block.code());
-            sources.add(Files.writeString(directory.resolve(name + ".java"), source));
-        }
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        StringWriter output = new StringWriter();
-        List<String> options = List.of("-proc:none", "-Xlint:deprecation", "-d", directory.toString());
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            compiler.getTask(output, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
-                    .call();
-        }
-        return output.toString();
+    void aQuotationMayDifferOnlyInItsLayout() {
+        assertThat(tokens("view.await(\n  \"a b\")"))
+                .contains(tokens("view\n.await(\"a b\")"))
+                .doesNotContain(tokens("wait(\"a b\")"), tokens("await(\"a  b\")"));
     }
 
     private static Path source(String program) throws IOException {
