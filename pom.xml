@@ -1041,6 +1041,16 @@
         <vertx-core.version>5.0.0</vertx-core.version>
         <netty.version>4.2.1.Final</netty.version>
       </properties>
+      <!-- That version does not manage Jackson 3, without which Maven cannot read the pom of the examples. -->
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+            <version>${jackson3.version}</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
     </profile>
 
     <!-- `mvn -Prelease verify` also packs the sources and the Javadoc. CONTRIBUTING.md describes a release. -->
