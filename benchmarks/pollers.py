@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures one side of benchmarks/consul on a new cluster, and prints lines for table.awk.
 
-    pollers.py gossip|leader|follower COLUMN LOG_DIRECTORY
+    pollers.py gossip|leader|follower COLUMN LOG_DIRECTORY polls|providers
 
 docs/internals/benchmark-runs.md describes the method. The members are numbered from 0.
 """
@@ -12,6 +12,7 @@ import json
 import os
 import re
 import select
+import signal
 import socket
 import statistics
 import subprocess
@@ -44,9 +45,9 @@ class Client:
         with http.client.HTTPResponse(self.socket) as response:
             response.begin()
             body = response.read()
-        if response.status not in (200, 201):
+        if response.status not in (200, 201, 204):
             raise OSError(f"status {response.status}: {body!r}")
-        return response.headers, json.loads(body)
+        return response.headers, json.loads(body or "null")
 
     def close(self):
         self.socket.close()
@@ -63,6 +64,7 @@ class Gossip:
     write_path = "/api/v1/keys/color"
     keys_path = "/api/v1/members/m0/keys?prefix=color&on=data"
     members_path = "/api/v1/members?state=live&on=data"
+    providers_path = "/api/v1/services/orders?format=json"
 
     def command(self, member, directory):
         return [os.environ["PROGRAM"], "node", "--defaults", "0.7", "--node-id", f"m{member}",
@@ -80,12 +82,22 @@ class Gossip:
     def member_count(self, body):
         return len(body["members"])
 
+    def offer(self, service_port):
+        return "PUT", f"/api/v1/services/orders/{service_port}?expires=10m", ""
+
+    def withdrawal(self, service_port):
+        return "DELETE", f"/api/v1/services/orders/{service_port}", ""
+
+    def ports(self, body):
+        return {int(provider["address"].rpartition(":")[2]) for provider in body["providers"]}
+
 
 class Consul:
     warm_up_seconds = 1
     write_path = "/v1/kv/color"
     keys_path = "/v1/kv/color?recurse&stale"
     members_path = "/v1/health/state/passing?stale"
+    providers_path = "/v1/health/service/orders?passing&stale"
 
     def __init__(self, reads_at_leader):
         self.reads_at_leader = reads_at_leader
@@ -110,6 +122,15 @@ class Consul:
 
     def member_count(self, body):
         return len(body)
+
+    def offer(self, service_port):
+        return "PUT", "/v1/agent/service/register", json.dumps({"ID": str(service_port), "Name": "orders", "Port": service_port})
+
+    def withdrawal(self, service_port):
+        return "PUT", f"/v1/agent/service/deregister/{service_port}", ""
+
+    def ports(self, body):
+        return {entry["Service"]["Port"] for entry in body}
 
 
 def await_body(member, path, is_expected):
@@ -217,6 +238,16 @@ class Cluster:
     def kill(self, pollers):
         return self.millis_until_known(pollers, self.side.members_path, self.processes[-1].kill, self.has_members(MEMBERS))
 
+    def has_ports(self, ports):
+        return lambda body: self.side.ports(body) == ports
+
+    def change_providers(self, pollers, client, request, ports):
+        method, path, body = request
+        millis = self.millis_until_known(
+            pollers, self.side.providers_path, lambda: client.send(path, f"Content-Length: {len(body)}\r\n", method, body), self.has_ports(ports))
+        client.receive()
+        return millis
+
     def polls(self, seconds):
         """Returns the polls per second, and the reader's CPU time for each in microseconds."""
         before = self.cpu_seconds()
@@ -238,7 +269,7 @@ class Cluster:
         return Path(f"/proc/{self.processes[self.reader].pid}/{name}").read_text()
 
 
-def measure(cluster):
+def measure_polls(cluster):
     """Yields the rows of the table, each with its unit and value."""
     def median_write(pollers, writes):
         return statistics.median(cluster.write(pollers) for _ in range(writes))
@@ -268,15 +299,39 @@ def measure(cluster):
         yield f"a join reaches {name}, process start included", "ms", cluster.join(pollers)
         time.sleep(1)  # the failure detectors get to know the new member
         yield f"a kill reaches {name}", "ms", cluster.kill(pollers)
-    if cluster.side.writer_and_reader() != (cluster.writer, cluster.reader):
-        raise RuntimeError("the leader changed during the run; repeat it on an idle machine")
 
 
-def main(name, column, logs):
+def measure_providers(cluster):
+    """Yields the rows for a service whose provider at port 1 stays, while another at port 2 comes and goes."""
+    side, one = cluster.side, [Client(cluster.reader)]
+    await_body(cluster.reader, side.providers_path, cluster.has_ports(set()))
+    cluster.change_providers(one, cluster.writes, side.offer(1), {1})
+    offers, withdrawals = [], []
+    for _ in range(21):
+        offers.append(cluster.change_providers(one, cluster.writes, side.offer(2), {1, 2}))
+        withdrawals.append(cluster.change_providers(one, cluster.writes, side.withdrawal(2), {1}))
+    yield "an offer reaches a caller", "ms", statistics.median(offers)
+    yield "a withdrawal reaches a caller", "ms", statistics.median(withdrawals)
+
+    for name, fault in ("kill", signal.SIGKILL), ("freeze", signal.SIGSTOP):
+        cluster.join(one)
+        member, process = len(cluster.processes) - 1, cluster.processes[-1]
+        await_body(member, side.providers_path, cluster.has_ports({1}))
+        cluster.change_providers(one, Client(member), side.offer(2), {1, 2})
+        time.sleep(5)  # the failure detectors get to know the new member
+        yield f"a {name} reaches a caller", "ms", cluster.millis_until_known(
+            one, side.providers_path, lambda: process.send_signal(fault), cluster.has_ports({1}))
+
+
+def main(name, column, logs, work):
+    measure = {"polls": measure_polls, "providers": measure_providers}[work]
     side = {"gossip": Gossip(), "leader": Consul(reads_at_leader=True), "follower": Consul(reads_at_leader=False)}[name]
     with contextlib.ExitStack() as cleanup:
-        for row, unit, value in measure(Cluster(side, Path(logs), cleanup)):
+        cluster = Cluster(side, Path(logs), cleanup)
+        for row, unit, value in measure(cluster):
             print(row, column, unit, f"{value:.2f}", sep="\t", flush=True)
+        if side.writer_and_reader() != (cluster.writer, cluster.reader):
+            raise RuntimeError("the leader changed during the run; repeat it on an idle machine")
 
 
 if __name__ == "__main__":
