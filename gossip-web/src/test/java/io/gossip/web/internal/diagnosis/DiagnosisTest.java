@@ -37,6 +37,7 @@ class DiagnosisTest {
     private final Map<NodeIdentity, Setup> setups = new HashMap<>();
     private final Map<NodeIdentity, Boolean> directories = new HashMap<>();
     private boolean isReady = true;
+    private boolean isAnswered = true;
 
     private static ListedMember member(int i, String state) {
         return member(i, 1, state);
@@ -56,7 +57,7 @@ class DiagnosisTest {
     private List<Finding> findings(Facts.Data data) {
         Facts facts = new Facts(
                 members.get(99).identity(),
-                new Facts.Health("open", Optional.empty(), isReady, "", true, false, 0, Optional.empty()),
+                new Facts.Health("open", Optional.empty(), isReady, "", isAnswered, false, 0, Optional.empty()),
                 "v2",
                 new Facts.DigestSize(0, 65_507, 0),
                 members,
@@ -103,8 +104,15 @@ class DiagnosisTest {
     }
 
     @Test
+    void doesNotWarnOfAMemberThatOnlyWaitsForItsView() {
+        isReady = false;
+        assertThat(findings(Facts.Data.NONE)).isEmpty();
+    }
+
+    @Test
     void advisesNoReadyTimeoutToAClusterManager() {
         isReady = false;
+        isAnswered = false;
         assertThat(findings(Facts.Data.NONE))
                 .as("at a lite member")
                 .singleElement()
