@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Vert.x cannot finish a close while {@link System#exit} blocks an event loop, a worker verticle or a verticle's ordered blocking
  * task. The hook then waits only for the {@code stop()} methods, close hooks and ordered tasks, and the leave, that can still run.
- * If the application has called {@link Vertx#close()} before such an exit, the hook waits 1 s.
+ * The close hooks of a verticle get 3 s. If the application has called {@link Vertx#close()} before such an exit, the hook waits 1 s.
  *
  * <p>The hook also has a time limit. If the close has not finished, the hook logs a warning and lets the process end. The other members
  * treat that as a crash, unless the member has left.
@@ -104,7 +104,8 @@ public final class ShutdownHook {
                     return;
                 }
                 waitedMillis += millis;
-                boolean isWorthWaiting = blocked == null || (!blocked.hadBegun() && blocked.hasRunningStep());
+                boolean isWorthWaiting =
+                        blocked == null || (!blocked.hadBegun() && blocked.hasRunningStep(waitedMillis));
                 idleMillis = isWorthWaiting ? 0 : idleMillis + millis;
             }
             String text = "Vert.x did not close within " + waitedMillis + " ms. The process ends anyway, so data that"

@@ -13,6 +13,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +52,8 @@ final class ExitingApplication {
         CHILD_TASK,
         /** The same with a close hook of the child, such as that of a connection pool. */
         CHILD_HOOK,
+        /** The client of another verticle has a connection on the exiting loop, so its close hook never ends. */
+        SHARED_CLIENT,
         /** The other instance of the exiting verticle runs a task. */
         INSTANCE_TASK,
         /** The parent of the exiting verticle runs a task until it is stopped, which never happens. */
@@ -120,6 +124,7 @@ final class ExitingApplication {
                                     .execute(closed::succeed));
                     return Future.succeededFuture();
                 });
+            case SHARED_CLIENT -> finishAfter(child -> connectFrom(instances.get(0), vertx.createNetClient()));
             case INSTANCE_TASK ->
                 whenInterrupted(instances.get(1), () -> {
                     block();
@@ -128,6 +133,15 @@ final class ExitingApplication {
             case PARENT_TASK -> whenInterrupted(parent.future().result(), ExitingApplication::finish);
             case SECOND_EXIT -> finishAfter(child -> whenInterrupted(child, () -> System.exit(0)));
         };
+    }
+
+    private Future<?> connectFrom(Context user, NetClient client) {
+        user.put("client", client); // Vert.x closes a client that is collected
+        return vertx.createNetServer()
+                .connectHandler(accepted -> {})
+                .listen(0, "127.0.0.1")
+                .compose(server -> Future.<NetSocket>future(connected -> user.runOnContext(
+                        now -> client.connect(server.actualPort(), "127.0.0.1").onComplete(connected))));
     }
 
     private Future<?> finishAfter(Deployable child) {

@@ -64,6 +64,7 @@ class ShutdownHookIT {
             VERTICLE,     false, CHILD_TASK,      true,  false
             ORDERED,      false, CHILD_TASK,      true,  false
             VERTICLE,     false, CHILD_HOOK,      true,  false
+            VERTICLE,     false, SHARED_CLIENT,   false, false
             VERTICLE,     false, INSTANCE_TASK,   true,  false
             VERTICLE,     false, PARENT_TASK,     false, false
             ORDERED,      false, SECOND_EXIT,     false, false

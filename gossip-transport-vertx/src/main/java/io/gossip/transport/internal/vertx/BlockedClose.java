@@ -12,7 +12,9 @@ import io.vertx.core.internal.deployment.DeploymentContext;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * awaits. Only then does its parent begin to stop. Each step is judged by itself, because a deployment stays listed for ever if one
  * of its instances is blocked.
  *
+ * <p>Close hooks get a time limit. A client or pool that verticles share has connections on the blocked loop, and its hook, which never
+ * ends, cannot be told from a slow one.
+ *
  * <p><b>Threads:</b> thread-safe.
  */
 public final class BlockedClose {
@@ -37,6 +42,9 @@ public final class BlockedClose {
     /** The status of a deployment whose children have ended, and whose own {@code stop()} has been scheduled. */
     private static final int STOPPING = 2;
 
+    private static final long HOOKS_MILLIS = 3_000;
+
+    private final Map<Context, Long> hooksSeenMillis = new ConcurrentHashMap<>();
     private final Thread thread = Thread.currentThread();
     private final VertxInternal vertx;
     private final @Nullable Context blockedContext;
@@ -81,16 +89,16 @@ public final class BlockedClose {
                 .map(Executor.class::cast);
     }
 
-    /** {@return whether a part of the close is under way on a context that is not blocked} */
-    public boolean hasRunningStep() {
+    /** {@return whether a part of the close is under way on a context that is not blocked} The time may have any fixed origin. */
+    public boolean hasRunningStep(long nowMillis) {
         return CloseSteps.of(vertx).contexts().stream().anyMatch(this::canRun)
                 || vertx.deploymentManager().deployments().stream()
                         .filter(BlockedClose::isStopping)
                         .anyMatch(deployment ->
-                                isAnyEnding(deployment.deployment().contexts()));
+                                isAnyEnding(deployment.deployment().contexts(), nowMillis));
     }
 
-    private boolean isAnyEnding(Collection<Context> instances) {
+    private boolean isAnyEnding(Collection<Context> instances, long nowMillis) {
         // Instances share servers and pools, so the close hooks of one may need the thread of another.
         boolean canHooksEnd = instances.stream().allMatch(instance -> canRun(instance) && hasFreeLoop(instance));
         return instances.stream().filter(this::canRun).anyMatch(instance -> {
@@ -98,7 +106,10 @@ public final class BlockedClose {
             if (!hooks.isClosed()) {
                 return true; // in stop()
             }
-            return hooks.future().isComplete() ? hasRunningTask(instance) : canHooksEnd;
+            return hooks.future().isComplete()
+                    ? hasRunningTask(instance)
+                    : canHooksEnd
+                            && nowMillis - hooksSeenMillis.computeIfAbsent(instance, first -> nowMillis) < HOOKS_MILLIS;
         });
     }
 
