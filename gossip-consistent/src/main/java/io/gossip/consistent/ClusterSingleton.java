@@ -65,8 +65,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>A slow start</h2>
  *
  * <p>A {@code start()} that does not block has no time limit, and the lock is held while it runs. A member that shuts down meanwhile
- * waits for {@code start()} and then calls {@code stop()}, both within the stop timeout. If {@code start()} outlasts that or the lease,
- * the member closes the verticle's resources, which can make it fail. So {@code stop()} follows such a start even if it has failed.
+ * waits for {@code start()} and then calls {@code stop()}, both within the stop timeout.
  */
 public final class ClusterSingleton extends VerticleBase {
     /** The name is part of a gossip key, which must fit into the smallest datagram. */

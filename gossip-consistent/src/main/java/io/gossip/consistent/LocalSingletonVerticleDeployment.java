@@ -78,9 +78,6 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
 
     private volatile @Nullable VerticleTreeUndeployer tree;
 
-    /** Whether the verticle's clients and servers were closed during its start(). That fails a start which is not at fault. */
-    private volatile boolean isStartAbandoned;
-
     /** Creates a deployer without deploying. {@code node} runs tasks on the node's context. */
     LocalSingletonVerticleDeployment(
             String name,
@@ -173,12 +170,9 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
             return startResult.future();
         }
 
-        /** Waits for start(), and stops the verticle if that succeeds, or may have failed only because it was given up. */
+        /** Waits for start(), and stops the verticle if that succeeds. */
         Future<Void> undoStart() {
-            return verticleStart.future().transform(late -> {
-                if (late.failed() && (!isStartAbandoned || verticle == null)) {
-                    return Future.failedFuture(late.cause());
-                }
+            return verticleStart.future().compose(late -> {
                 Context context = Objects.requireNonNull(ownContext);
                 context.runOnContext(now -> undeploy(context));
                 return stopResult.future();
@@ -306,7 +300,6 @@ final class LocalSingletonVerticleDeployment implements SingletonInstance {
         if (isAbandoned.getAndSet(true)) {
             return;
         }
-        isStartAbandoned = !verticleStart.future().isComplete();
         VerticleTreeUndeployer current = tree;
         if (current == null || startResult.future().isComplete()) {
             abort();

@@ -255,7 +255,7 @@ class SingletonTest {
             job.active.clear();
             simulation.sleep(ofSeconds(2));
             assertThat(job.active).as("from after the loss").isEmpty();
-            assertThat(job.stops).isEqualTo(outcome.equals("hangs") ? 0 : 1);
+            assertThat(job.stops).isEqualTo(outcome.equals("succeeds") || outcome.equals("asks") ? 1 : 0);
             simulation.await(holder.stop());
         });
     }
