@@ -15,6 +15,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <gossip.version>0.8.0-SNAPSHOT</gossip.version>
     <vertx.version>5.2.3</vertx.version>
+    <!-- Ahead of the other modules of Vert.x, because this Netty limits unread TLS control output. -->
+    <vertx-core.version>5.2.5</vertx-core.version>
+    <netty.version>4.2.22.Final</netty.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
   </properties>
 
@@ -28,11 +31,28 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-stack-depchain</artifactId>
         <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx-core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core-logging</artifactId>
+        <version>${vertx-core.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -67,7 +67,11 @@ class VersionsTest {
         String spring = SourceTree.read(SourceTree.path("examples/spring-boot/pom.xml"));
         assertThat(found("<gossip.version>([^<]+)<", launcher + spring))
                 .containsExactly(SourceTree.version(), SourceTree.version());
-        assertThat(List.of("<vertx.version>([^<]+)<", "<shade-plugin.version>([^<]+)<"))
+        assertThat(List.of(
+                        "<vertx.version>([^<]+)<",
+                        "<vertx-core.version>([^<]+)<",
+                        "<netty.version>([^<]+)<",
+                        "<shade-plugin.version>([^<]+)<"))
                 .allSatisfy(property -> assertThat(found(property, launcher))
                         .containsExactly(found(property, parent).get(0)));
     }
