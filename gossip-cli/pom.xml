@@ -93,7 +93,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk-platform-logging</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <!-- Native UDP on Linux, where Vert.x is asked to prefer it; elsewhere that of the JDK is used. -->
     <dependency>
@@ -170,7 +169,20 @@
             </goals>
             <configuration>
               <outputFile>${gossip.jar}</outputFile>
+              <filters combine.children="append">
+                <filter>
+                  <artifact>org.slf4j:slf4j-jdk-platform-logging</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/*</exclude>
+                  </excludes>
+                </filter>
+              </filters>
               <transformers>
+                <!-- LazyLoggerFinder replaces the finder of SLF4J, which is filtered out above. -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/services/java.lang.System$LoggerFinder</resource>
+                  <file>src/main/shade/logger-finder</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.gossip.cli.Main</mainClass>
                   <manifestEntries>

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,7 +28,9 @@ import tools.jackson.databind.JsonNode;
  * item is one line.
  */
 final class ExternalInterface {
-    private static final Pattern COMMAND = Pattern.compile("(?m)^ {2}([a-z][a-z-]*)(?:,| {2})");
+    private static final Pattern COMMANDS = Pattern.compile("(?m)^ {2}([a-z-]+(?:, [a-z-]+)*) {2}");
+    private static final Pattern ROOT_COMPLETIONS =
+            Pattern.compile("(?s)function _picocli_gossip\\(\\).*?flag_opts=(.*?arg_opts=[^\\n]*)");
     private static final Pattern OPTION =
             Pattern.compile("(?m)^ {2,6}(?:-\\w, )?(--[\\w-]+(?:=[^\\s,]+)?(?:, --[\\w-]+)*)");
     private static final Pattern NAME = Pattern.compile("--[\\w-]+");
@@ -63,12 +66,17 @@ final class ExternalInterface {
 
     private void readHelp() {
         String help = SourceTree.run(List.of(program.toString(), "--help"));
-        readOptions("", help);
-        Matcher commands = COMMAND.matcher(help.substring(help.lastIndexOf("Commands:")));
-        while (commands.find()) {
-            readOptions(
-                    commands.group(1) + " ", SourceTree.run(List.of(program.toString(), commands.group(1), "--help")));
-        }
+        COMMANDS.matcher(help)
+                .results()
+                .flatMap(line -> Stream.of(line.group(1).split(", ", -1)))
+                .forEach(command ->
+                        readOptions(command + " ", SourceTree.run(List.of(program.toString(), command, "--help"))));
+        // The help does not repeat the options that work without a command.
+        ROOT_COMPLETIONS
+                .matcher(SourceTree.run(List.of(program.toString(), "generate-completion")))
+                .results()
+                .flatMap(options -> NAME.matcher(options.group(1)).results())
+                .forEach(name -> lines.add("option " + name.group()));
     }
 
     private void readOptions(String command, String help) {

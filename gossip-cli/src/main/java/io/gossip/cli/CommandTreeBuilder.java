@@ -3,6 +3,7 @@ package io.gossip.cli;
 
 import io.gossip.cli.config.ArgumentErrorCollector;
 import io.gossip.cli.config.ConfigCommand;
+import io.gossip.cli.config.OptionsByTopic;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.FailureMessageFormatter;
@@ -21,6 +22,7 @@ import io.gossip.cli.operator.RaftGroupCommand;
 import io.gossip.cli.operator.ReloadCommand;
 import io.gossip.cli.operator.RemoveMemberCommand;
 import io.gossip.cli.operator.SecretStatusCommand;
+import io.gossip.cli.operator.ServicesCommand;
 import io.gossip.cli.operator.SetKeyCommand;
 import io.gossip.cli.operator.SharedSecretCommandGroup;
 import io.gossip.cli.operator.SingletonsCommand;
@@ -36,7 +38,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -53,35 +55,90 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * line on standard error and an exit status.
  */
 public final class CommandTreeBuilder {
+    /** The commands that work without the rest of the tree. */
+    private static final List<String> COMMANDS = List.of(
+            "node",
+            "config",
+            "demo",
+            "decode",
+            "simulate",
+            "members",
+            "services",
+            "keys",
+            "get",
+            "set",
+            "delete",
+            "events",
+            "leave",
+            "remove",
+            "reload",
+            "secret",
+            "group",
+            "singletons",
+            "identity",
+            "doctor");
+
     private CommandTreeBuilder() {}
 
-    /** {@return the root command, ready to execute} */
+    /** Runs a command line like the whole tree, but builds only the command that it names; {@return the exit status} */
+    public static int execute(CommandStreams streams, String... args) {
+        String first = args.length == 0 ? "" : args[0];
+        if (args.length == 1 && (first.equals("--version") || first.equals("-V"))) {
+            streams.out().println(GossipCommand.version());
+            return ExitCode.OK;
+        }
+        if (COMMANDS.contains(first)) {
+            CommandLine root = new CommandLine(CommandSpec.create().name("gossip"));
+            return configure(root.addSubcommand(command(first, streams)), streams)
+                    .execute(args);
+        }
+        return create(streams).execute(args);
+    }
+
+    /** {@return the root command with all others, ready to execute} */
     public static CommandLine create(CommandStreams streams) {
         CommandLine root = new CommandLine(new GossipCommand(streams));
-        Stream.of(
-                        new NodeCommand(streams),
-                        new ConfigCommand(streams),
-                        new DemoCommand(streams),
-                        new DecodeCommand(streams),
-                        new SimulateCommand(streams),
-                        new MembersCommand(streams),
-                        new ListMemberKeyValuesCommand(streams),
-                        new GetKeyCommand(streams),
-                        new SetKeyCommand(streams),
-                        new DeleteKeyCommand(streams),
-                        new EventsCommand(streams),
-                        new LeaveCommand(streams),
-                        new RemoveMemberCommand(streams),
-                        new ReloadCommand(streams),
-                        new CommandLine(new SharedSecretCommandGroup(streams))
-                                .addSubcommand(new SecretStatusCommand(streams)),
-                        RaftGroupCommand.create(streams),
-                        new SingletonsCommand(streams),
-                        new IdentityKeyCommandGroup(streams),
-                        new DoctorCommand(streams),
-                        new GenerateCompletion(),
-                        new HelpCommand())
-                .forEach(root::addSubcommand);
+        // Before the other commands are added, which would inherit it.
+        root.setHelpSectionKeys(List.of(UsageMessageSpec.SECTION_KEY_HEADER));
+        COMMANDS.forEach(name -> root.addSubcommand(command(name, streams)));
+        return configure(root.addSubcommand(new GenerateCompletion()).addSubcommand(new HelpCommand()), streams);
+    }
+
+    // Not a map of constructors, which would load every class.
+    private static Object command(String name, CommandStreams streams) {
+        return switch (name) {
+            case "node" -> withTopics(new NodeCommand(streams));
+            case "config" -> withTopics(new ConfigCommand(streams));
+            case "demo" -> new DemoCommand(streams);
+            case "decode" -> new DecodeCommand(streams);
+            case "simulate" -> new SimulateCommand(streams);
+            case "members" -> new MembersCommand(streams);
+            case "services" -> new ServicesCommand(streams);
+            case "keys" -> new ListMemberKeyValuesCommand(streams);
+            case "get" -> new GetKeyCommand(streams);
+            case "set" -> new SetKeyCommand(streams);
+            case "delete" -> new DeleteKeyCommand(streams);
+            case "events" -> new EventsCommand(streams);
+            case "leave" -> new LeaveCommand(streams);
+            case "remove" -> new RemoveMemberCommand(streams);
+            case "reload" -> new ReloadCommand(streams);
+            case "secret" ->
+                new CommandLine(new SharedSecretCommandGroup(streams)).addSubcommand(new SecretStatusCommand(streams));
+            case "group" -> RaftGroupCommand.create(streams);
+            case "singletons" -> new SingletonsCommand(streams);
+            case "identity" -> new IdentityKeyCommandGroup(streams);
+            case "doctor" -> new DoctorCommand(streams);
+            default -> throw new IllegalArgumentException("unknown command: " + name);
+        };
+    }
+
+    private static CommandLine withTopics(Object command) {
+        CommandLine line = new CommandLine(command);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, new OptionsByTopic());
+        return line;
+    }
+
+    private static CommandLine configure(CommandLine root, CommandStreams streams) {
         return OptionValueConverters.register(root)
                 // A value may start with @, so argument files are disabled.
                 .setExpandAtFiles(false)

@@ -21,20 +21,35 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "gossip",
-        description = "Cluster membership and shared state over gossip. Without a command, runs one member,"
-                + " like 'gossip node'.",
+        header = GossipCommand.HELP,
         mixinStandardHelpOptions = true,
-        versionProvider = GossipCommand.Version.class,
-        sortOptions = false,
-        commandListHeading = "%nCommands:%n",
-        footer = {
-            "",
-            "Logs go to standard error. GOSSIP_LOG is a comma-separated list of a level (off, error,"
-                    + " warn, info, debug or trace), LOGGER=LEVEL pairs, and 'json'.",
-            "Exit status: 0 success or graceful shutdown, 1 failure, 2 usage error.",
-            "Run 'gossip help COMMAND' for the options of a command."
-        })
+        versionProvider = GossipCommand.Version.class)
 public final class GossipCommand implements Callable<Integer> {
+    /** The whole help, which fits on a terminal of 24 lines. */
+    static final String HELP = """
+            Usage: gossip COMMAND [OPTIONS]
+            Commands:
+              node, demo                 Run one cluster member, or five as a demo
+              members, services          List the members, or the services that they offer
+              keys, get, set, delete     Read and write the keys of a member
+              events                     Follow the changes in the cluster
+              doctor                     Diagnose a member and its network
+              leave, remove              Make a member leave, or remove a dead one
+              config, reload             Check a configuration, or apply a changed one
+              secret, identity           Manage shared secrets and signing keys
+              group, singletons          Operate the Raft group, or list the singletons
+              decode, simulate           Decode a datagram, or simulate a cluster
+              help, generate-completion  Explain a command, or set up tab completion
+
+            Examples:
+              gossip node --defaults 0.7 --cluster-id shop --seed 10.0.0.1:7280
+              gossip members --url http://127.0.0.1:10000
+
+            'gossip help COMMAND' lists its options. 'gossip --version' prints the version.
+            Options without a command run a member, like 'gossip node'.
+            Logs go to standard error. GOSSIP_LOG is a comma-separated list of a level
+            (off, error, warn, info, debug or trace), LOGGER=LEVEL pairs, and 'json'.
+            Exit status: 0 success or graceful shutdown, 1 failure, 2 usage error.""";
 
     @Mixin
     public ConfigFlags flags = new ConfigFlags();
@@ -70,11 +85,15 @@ public final class GossipCommand implements Callable<Integer> {
     }
 
     /** Reads the version from the manifest of the jar. */
+    static String version() {
+        String version = Main.class.getPackage().getImplementationVersion();
+        return "gossip " + (version == null ? "(not packaged)" : version);
+    }
+
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = Main.class.getPackage().getImplementationVersion();
-            return new String[] {"gossip " + (version == null ? "(not packaged)" : version)};
+            return new String[] {version()};
         }
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
+import io.gossip.cli.client.HttpClients;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.cli.console.OutputWriteError;
@@ -18,14 +19,18 @@ public final class Main {
      * @param args the command and its options
      */
     public static void main(String[] args) {
+        // picocli would look up these converters and Groovy's closures by reflection. No option needs them.
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+        System.setProperty("picocli.disable.closures", "true");
         int status = run(CommandStreams.ofProcess(), Utf8ArgumentRecovery.recover(args));
+        HttpClients.endAll();
         LogConfigurator.flushAndStop();
         System.exit(status);
     }
 
     private static int run(CommandStreams streams, String[] args) {
         try {
-            return CommandTreeBuilder.create(streams).execute(args);
+            return CommandTreeBuilder.execute(streams, args);
         } catch (OutputWriteError lost) {
             if (lost.isReaderClosed()) {
                 return 0;

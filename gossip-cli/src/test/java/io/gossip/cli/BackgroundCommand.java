@@ -15,7 +15,7 @@ final class BackgroundCommand implements AutoCloseable {
     BackgroundCommand(String... arguments) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         CommandStreams streams = new CommandStreams(InputStream.nullInputStream(), out, out);
-        thread = new Thread(() -> CommandTreeBuilder.create(streams).execute(arguments), "following");
+        thread = new Thread(() -> CommandTreeBuilder.execute(streams, arguments), "following");
         thread.start();
     }
 

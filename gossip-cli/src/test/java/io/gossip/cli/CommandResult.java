@@ -26,7 +26,7 @@ public record CommandResult(int status, String out, String err) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         CommandStreams streams = new CommandStreams(new ByteArrayInputStream(input), print(out), print(err));
-        int status = CommandTreeBuilder.create(streams).execute(args);
+        int status = CommandTreeBuilder.execute(streams, args);
         return new CommandResult(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

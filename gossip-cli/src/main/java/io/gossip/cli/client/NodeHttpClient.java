@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.cli.console.CommandException;
 import io.gossip.transport.HostPort;
 import java.io.ByteArrayOutputStream;
@@ -11,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -34,21 +31,20 @@ import javax.net.ssl.SSLContext;
  * <p>Redirects are not followed, so that the token reaches no other server.
  */
 public final class NodeHttpClient {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BYTES = "application/octet-stream";
     private static final int MAX_PROBLEM_BYTES = 100_000;
 
     private final NodeUrl url;
     private final Duration timeout;
     private final Optional<String> token;
-    private final HttpClient http;
+    private final HttpClients http;
     private final RequestFailureTranslator errors;
 
     NodeHttpClient(NodeUrl url, Duration timeout, Optional<String> token, Optional<SSLContext> tls) {
-        this(url, timeout, token, http(timeout, tls));
+        this(url, timeout, token, new HttpClients(timeout, tls));
     }
 
-    private NodeHttpClient(NodeUrl url, Duration timeout, Optional<String> token, HttpClient http) {
+    private NodeHttpClient(NodeUrl url, Duration timeout, Optional<String> token, HttpClients http) {
         this.url = url;
         this.timeout = timeout;
         this.token = token;
@@ -90,13 +86,16 @@ public final class NodeHttpClient {
 
     /** Like {@link #find(String)}, with query parameters. */
     public Optional<JsonNode> find(String path, Map<String, String> parameters) {
+        return findResponse(path, parameters).map(Response::json);
+    }
+
+    /** Like {@link #find(String, Map)}, but returns the whole response. */
+    public Optional<Response> findResponse(String path, Map<String, String> parameters) {
         HttpRequest.Builder request = request(path, parameters, timeout)
                 .header("Accept", "application/json")
                 .GET();
         HttpResponse<String> response = exchange(request.build(), BodyHandlers.ofString());
-        return response.statusCode() == 404
-                ? Optional.empty()
-                : Optional.of(requireSuccess(response).json());
+        return response.statusCode() == 404 ? Optional.empty() : Optional.of(requireSuccess(response));
     }
 
     /** Sends a request without a body. */
@@ -217,7 +216,7 @@ public final class NodeHttpClient {
 
     private <T> HttpResponse<T> exchange(HttpRequest request, HttpResponse.BodyHandler<T> handler) {
         try {
-            return http.send(request, handler);
+            return http.of(url).send(request, handler);
         } catch (IOException failure) {
             throw errors.of(failure);
         } catch (InterruptedException stopped) {
@@ -232,35 +231,15 @@ public final class NodeHttpClient {
         if (response.statusCode() / 100 != 2) {
             throw errors.httpError(response.statusCode(), detail(response.body()), token.isPresent());
         }
-        try {
-            JsonNode json = JSON.readTree(response.body());
-            if (json != null && json.isObject()) {
-                return new Response(response.headers().firstValue("ETag").orElse(""), response.body(), json);
-            }
-        } catch (JsonProcessingException notJson) {
-            // Reported below.
+        JsonNode json = JsonTree.parse(response.body());
+        if (!json.isObject()) {
+            throw errors.notANode();
         }
-        throw errors.notANode();
+        return new Response(response.headers().firstValue("ETag").orElse(""), response.body(), json);
     }
 
     private static Optional<String> detail(String body) {
-        try {
-            JsonNode problem = JSON.readTree(body);
-            return Optional.ofNullable(problem)
-                    .map(json -> json.path("detail").asText())
-                    .filter(text -> !text.isBlank());
-        } catch (JsonProcessingException notJson) {
-            return Optional.empty();
-        }
-    }
-
-    private static HttpClient http(Duration timeout, Optional<SSLContext> tls) {
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(timeout);
-        tls.ifPresent(builder::sslContext);
-        return builder.build();
+        return Optional.of(JsonTree.parse(body).path("detail").asText()).filter(text -> !text.isBlank());
     }
 
     /**

@@ -69,7 +69,7 @@ final class ConfigReferenceGenerator {
         };
     }
 
-    private static String heading(Topic topic) {
+    static String heading(Topic topic) {
         return switch (topic) {
             case IDENTITY -> "Identity";
             case NETWORK -> "Network and discovery";

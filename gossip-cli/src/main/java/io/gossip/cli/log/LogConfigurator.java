@@ -50,6 +50,10 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
+    static boolean hasStarted() {
+        return queue != null;
+    }
+
     /** Switches the log format between JSON and text. */
     static void setFormat(LoggerContext context, boolean json) {
         if (context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(QUEUE) instanceof AsyncAppender queue

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.client.WebClient;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class ServicesCommandIT {
+    private final Vertx vertx = Vertx.vertx();
+    private final WebClient client = WebClient.create(vertx);
+
+    @AfterEach
+    void close() {
+        LocalNode.await(vertx.close());
+    }
+
+    private void offer(LocalNode node, String nameAndPort, JsonObject body) {
+        assertThat(LocalNode.await(client.putAbs(node.url() + "/api/v1/services/" + nameAndPort + "?expires=600s")
+                                .sendJsonObject(body))
+                        .statusCode())
+                .isBetween(200, 204);
+    }
+
+    @Test
+    void listsTheProvidersOfAllMembersAndKeepsMetadataAsText() {
+        LocalNode one = new LocalNode(vertx, "one").start();
+        LocalNode two =
+                new LocalNode(vertx, "two").seedNodes(one.gossipAddress()).start();
+        offer(one, "orders/8080", JsonObject.of());
+        offer(two, "orders/8081", JsonObject.of("tls", true, "metadata", JsonObject.of("version", "2")));
+        offer(two, "reports/9100", JsonObject.of("metadata", JsonObject.of("note", "\u001b[2J\n")));
+        LocalNode.await(
+                "three providers", () -> one.run("services").out().lines().count() == 4);
+
+        assertThat(one.run("services")).isEqualTo(new CommandResult(0, """
+                SERVICE  ADDRESS         NODE  STATE  TLS  SHARD  METADATA
+                orders   127.0.0.1:8080  one   ready  no   -      -
+                orders   127.0.0.1:8081  two   ready  yes  -      version=2
+                reports  127.0.0.1:9100  two   ready  no   -      note=\\u001b[2J\\u000a
+                """, ""));
+        assertThat(new JsonObject(one.run("services", "--json").out()).getJsonArray("services"))
+                .hasSize(2);
+    }
+
+    @Test
+    void explainsAMemberWithoutTheRoute() {
+        int port = LocalNode.await(vertx.createHttpServer()
+                        .requestHandler(
+                                request -> request.response().setStatusCode(404).end())
+                        .listen(0, "127.0.0.1"))
+                .actualPort();
+
+        CommandResult run = CommandResult.of("services", "--timeout=60s", "--url=127.0.0.1:" + port);
+
+        assertThat(run.status()).isOne();
+        assertThat(run.err()).contains("0.8.0 or later");
+    }
+}
