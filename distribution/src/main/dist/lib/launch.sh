@@ -7,6 +7,9 @@
 #   JAVA_OPTS   JVM options, separated by spaces, which override those that are chosen here
 #   GOSSIP_LOG  error, warn, info (default), debug or trace, optionally with LOGGER=LEVEL and json, separated by commas
 
+# shellcheck source=distribution/src/main/dist/lib/archive.sh
+. "${BASH_SOURCE[0]%/*}/archive.sh"
+
 fail() {
     printf 'gossip: %s\n' "$1" >&2
     exit 1
@@ -54,26 +57,52 @@ choose_jvm_options() { # COMMAND
     fi
     # A member that runs out of memory must exit. Otherwise it would hang, and its supervisor would not restart it.
     [[ ! $1 =~ ^(node|-.*)?$ || $all == *ExitOnOutOfMemoryError* ]] || jvm_options+=(-XX:+ExitOnOutOfMemoryError)
+    # These commands end before the optimizing compiler could repay its work.
+    if [[ $1 =~ ^(members|services|keys|get|set|delete|leave|remove|reload|singletons|doctor|config|help|--help|-h|--version|-V)$ ]]; then
+        [[ $all == *Tiered* ]] || jvm_options+=(-XX:TieredStopAtLevel=1)
+    fi
     jvm_options+=(${given[@]+"${given[@]}"})
 
     # The JIT compiler allocates tens of MB in chunks of 32 kB. glibc releases them only if each chunk has its own mapping.
     export MALLOC_MMAP_THRESHOLD_=${MALLOC_MMAP_THRESHOLD_:-30000}
 }
 
-launch() { # JAR ARCHIVE ARGUMENT...
-    local jar=$1 archive=$2 jvm_options launcher=()
-    shift 2
+# The JVM reads arguments and file names in the character set of the locale.
+use_utf8() {
+    [[ $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8
+}
+
+# The job keeps none of the caller's pipes or locks open, and is no child of the JVM.
+archive_in_background() ( # JAR
+    for descriptor in /dev/fd/*; do
+        eval "exec ${descriptor##*/}>&-"
+    done
+    nice -n 19 "${BASH_SOURCE[0]%/*/*}/bin/gossip-archive" --automatic "$1" </dev/null >/dev/null 2>&1 &
+)
+
+# Adds the class archive to "jvm_options". If there is none, it is written for later starts.
+use_archive() { # JAR
+    local archive="" archive_name all=" ${JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+    # The user manages the archive, may do so in a file, or has chosen a layout of objects that it would not fit.
+    local own='SharedArchive|ArchiveClasses|-XX:AOT|-Xshare:(off|dump)' unfit=' @|OptionsFile|UseZGC|UseCompressed|CompactObject|-Xshare:on'
+    [[ ! $all =~ $own ]] || return 0
+    if [[ ! $all =~ $unfit ]] && name_archive "$java" "$1" && ! find_archive "$1"; then
+        # The first process of a container has no later start.
+        [[ $all == *-Xshare:auto* || $$ == 1 ]] || archive_in_background "$1"
+    fi
+    # An archive that an administrator has made with -XX:ArchiveClassesAtExit.
+    [[ -n $archive || ! ${1%.jar}.jsa -nt $1 ]] || accept_archive "${1%.jar}.jsa" || true
+    # The JVM ignores an archive that does not fit. Its warning would go to standard output.
+    [[ -z $archive ]] || jvm_options=("-XX:SharedArchiveFile=$archive" '-Xlog:cds*=off' "${jvm_options[@]}")
+}
+
+launch() { # JAR ARGUMENT...
+    local jar jvm_options launcher=()
+    jar=$(readlink -f -- "$1") || jar=$1
+    shift
     choose_jvm_options "${1:-}"
-
-    # The JVM ignores a CDS archive that was made for another JVM or jar. Its warning about that is suppressed.
-    if [[ $archive -nt $jar && " ${JAVA_OPTS:-}" != *SharedArchiveFile* ]]; then
-        jvm_options=("-XX:SharedArchiveFile=$archive" '-Xlog:cds*=off' "${jvm_options[@]}")
-    fi
-
-    # The JVM reads arguments and file names in the character set of the locale.
-    if [[ $(locale charmap 2>/dev/null) != UTF-8 ]]; then
-        export LC_ALL=C.UTF-8
-    fi
+    use_utf8
+    use_archive "$jar"
 
     # A shell starts background jobs with SIGINT ignored, and the JVM would inherit that.
     if env --default-signal=INT true 2>/dev/null; then

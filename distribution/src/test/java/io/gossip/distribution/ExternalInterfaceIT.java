@@ -32,6 +32,7 @@ class ExternalInterfaceIT {
     @BeforeAll
     static void look() throws IOException, InterruptedException {
         SourceTree.run(List.of("tar", "-xzf", SourceTree.property("gossip.tarball"), "-C", directory.toString()));
+        SourceTree.run(List.of(directory + "/gossip-" + SourceTree.version() + "/bin/gossip-archive"));
         outside = ExternalInterface.of(
                 directory.resolve("gossip-" + SourceTree.version() + "/bin/gossip"), directory.resolve("data"));
     }

@@ -34,12 +34,14 @@ class TarballIT {
     static void unpack() {
         SourceTree.run(List.of("tar", "-xzf", SourceTree.property("gossip.tarball"), "-C", directory.toString()));
         home = directory.resolve("gossip-" + SourceTree.version());
+        SourceTree.run(List.of(home.resolve("bin/gossip-archive").toString()));
     }
 
     @Test
     void containsTheDocumentedFiles() {
         assertThat(List.of(
                         "bin/gossip",
+                        "bin/gossip-archive",
                         "completion/gossip",
                         "conf/gossip.yaml",
                         "deploy/helm/gossip/Chart.yaml",

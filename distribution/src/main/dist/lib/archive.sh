@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+#
+# Finds the class data sharing (CDS) archive, which bin/gossip-archive writes. It holds parsed and verified classes, so the JVM
+# starts sooner.
+#
+# An archive fits one jar and one JDK, so it cannot be shipped, and its name identifies both. It lies beside the jar, or else in the
+# user's cache. The JVM executes it unchecked, so it counts only if nobody but this user and root could have written it.
+
+# Whether a file or directory, and all directories above it, are safe from other users. A sticky directory, such as /tmp, may be
+# above it, because nobody can replace another's files there. The path must be absolute, without symbolic links.
+is_protected() { # PATH
+    local path=$1 paths=(/) unsafe
+    [[ $path == /* && -e $path && ! -k $path ]] || return 1
+    while [[ -n $path ]]; do
+        paths+=("$path")
+        path=${path%/*}
+    done
+    unsafe=$(find "${paths[@]}" -prune \( -type l -o ! -user 0 ! -user "$EUID" -o \
+        \( -perm -020 -o -perm -002 \) ! -perm -1000 \) -print 2>/dev/null) && [[ -z $unsafe ]]
+}
+
+# Sets "archive_name" to gossip-PLACES-VERSIONS.jsa. Fails if JAVA is a wrapper, which may choose another JDK each time.
+name_archive() { # JAVA JAR
+    local modules stamps places versions
+    modules=$(readlink -f -- "$(command -v -- "$1")") || return 1
+    modules=${modules%/bin/java}/lib/modules
+    stamps=$(stat -L -c '%s %Y' "$modules" "$2" || stat -L -f '%z %m' "$modules" "$2") || return 1
+    places=$(echo "$modules $2" | cksum) || return 1
+    # Reproducible builds have equal times. The end of a jar lists the checksums of its entries.
+    versions=$({ echo "$stamps"; tail -c 2500000 "$2"; } | cksum) || return 1
+    archive_name=gossip-${places%% *}-${versions%% *}.jsa
+} 2>/dev/null
+
+cache_directory() {
+    local cache=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
+    [[ $cache == /* ]] && cache=$(readlink -f -- "$cache") && echo "$cache/gossip"
+}
+
+# Sets "archive" if the file can be used. To the JVM, a colon would separate two files.
+accept_archive() { # FILE
+    # shellcheck disable=SC2034 # the result
+    [[ -r $1 && -s $1 && $1 != *:* ]] && is_protected "$1" && archive=$1
+}
+
+# Sets "archive" to a usable file that is called "archive_name".
+find_archive() { # JAR
+    local cache
+    accept_archive "${1%/*}/$archive_name" || { cache=$(cache_directory) && accept_archive "$cache/$archive_name"; }
+}
