@@ -156,6 +156,10 @@ class ServiceClientIT {
                                 .getCause()
                         instanceof SSLHandshakeException,
                 () -> "no handshake has failed");
+        Waiting.until(
+                () -> String.valueOf(Waiting.failure(client.request(request("/").setTimeout(500))))
+                        .contains("matching other.test"),
+                () -> "no failure says what is wrong with the certificate");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,9 +178,15 @@ final class RequestQueue {
     private void fail(Call call, String reason, @Nullable Throwable cause) {
         resume(call, () -> {
             ConnectException failure = new ConnectException("The request to " + balancer + " was not sent: " + reason
-                    + (cause == null ? "" : ". Last failure: " + cause.getMessage()));
+                    + (cause == null ? "" : ". Last failure: " + describe(cause)));
             call.fail(failure.initCause(cause));
         });
+    }
+
+    /** Vert.x gives all failed handshakes the same message, and has the reason only in the cause. */
+    private static String describe(Throwable failure) {
+        Throwable reason = failure instanceof SSLHandshakeException ? failure.getCause() : null;
+        return failure.getMessage() + (reason == null ? "" : ": " + reason);
     }
 
     private static void resume(Call call, Runnable step) {
