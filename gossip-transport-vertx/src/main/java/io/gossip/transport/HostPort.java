@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  */
 public record HostPort(String host, int port) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][\\w-]*(\\.[\\w-]+)*\\.?");
-    private static final Pattern NUMBERS = Pattern.compile("[0-9]+(\\.[0-9]+)*\\.?");
+    // A greedy group would recurse for each label, and overflow the stack on a long text from another member.
+    private static final Pattern NUMBERS = Pattern.compile("[0-9]+(\\.[0-9]+)*+\\.?");
     private static final Pattern LEADING_ZERO = Pattern.compile("(^|\\.)0[0-9]");
     private static final Pattern BARE_IPV6 = Pattern.compile("[0-9A-Fa-f]*:[0-9A-Fa-f:.]*");
     private static final int MAX_NAME_LENGTH = 255;

@@ -233,6 +233,7 @@ class OfferTest {
                     good.replace("\"a\"", "\"b\""),
                     good.replace(":80", ":81"),
                     good.replace("host:", "0.0.0.0:"),
+                    good.replace("host:", "1.".repeat(8_000) + "1:"),
                     good.replace(":0", ":-1"),
                     good.replace("later", "metadata"),
                     good.replace("later", "tls"),
@@ -246,6 +247,26 @@ class OfferTest {
                 cluster.simulation.await(
                         () -> seen(caller).value(OfferKey.PREFIX + "a/80").equals(Optional.of(value)));
                 assertThat(discovery(caller).index().size()).as(value).isEqualTo(value.equals(good) ? 1 : 0);
+            }
+        });
+    }
+
+    @Test
+    void aServiceKeyWithAnOverlongHostIsListedButNotCalled() {
+        OfferCluster.run(cluster -> {
+            Member caller = cluster.add();
+            Member provider = cluster.add();
+            for (String label : List.of("1.", "a.", "1:")) {
+                ServiceInfo info = new ServiceInfo("storage", false, 0, label.repeat(9_000) + "1:80");
+                cluster.call(
+                        provider,
+                        vertx -> service(provider)
+                                .set(ServiceInfo.KEY, info.toJson().encode()));
+                cluster.simulation.await(() -> seen(caller).service().equals(Optional.of(info)));
+
+                assertThat(registry(caller).providers("storage")).hasSize(1);
+                assertThat(discovery(caller).index().providers("storage", Selection.ALL))
+                        .isEmpty();
             }
         });
     }
