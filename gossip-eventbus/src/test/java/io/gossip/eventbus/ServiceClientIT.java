@@ -2,6 +2,7 @@
 package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.eventbus.resolver.ServiceAddress;
 import io.gossip.testkit.FreePorts;
@@ -30,6 +31,8 @@ import io.vertx.grpc.client.GrpcClient;
 import io.vertx.httpproxy.HttpProxy;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,7 +74,7 @@ class ServiceClientIT {
                 command,
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         Collections.addAll(command, "-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC", "-dname", "CN=test");
-        Collections.addAll(command, "-ext", "san=ip:" + LOOPBACK + ",dns:" + NAME);
+        Collections.addAll(command, "-ext", "san=ip:" + LOOPBACK + ",ip:::1,dns:" + NAME);
         Collections.addAll(command, "-keystore", store.toString(), "-storepass", PASSWORD);
         Programs.run(command);
         certificate = new PfxOptions()
@@ -133,6 +136,21 @@ class ServiceClientIT {
                     .compose(call -> Echo.send(call, "hello")));
             assertThat(reply).isEqualTo("hello");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HTTP_1_1, false", "HTTP_1_1, true", "HTTP_2, false", "HTTP_2, true"})
+    void reachesARouterAtAnIpv6Address(HttpVersion version, boolean tls) throws IOException {
+        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null, "no IPv6 loopback");
+        int port = serve(tls, "::1");
+        offer(port, new OfferOptions().setHost("::1").setTls(tls));
+        HttpClient client = keep(services.httpClient("orders", trusting().setProtocolVersion(version)));
+        String expected = version + " [::1]:" + port;
+
+        assertThat(get(client, request("/"))).isEqualTo(expected);
+        assertThat(body(() ->
+                        WebClient.wrap(client).get("/moved").timeout(TIMEOUT).send()))
+                .isEqualTo(expected);
     }
 
     @Test
@@ -260,6 +278,10 @@ class ServiceClientIT {
 
     /** Starts a server that responds with the protocol and the authority of the request, and returns its port. */
     private int serve(boolean tls) {
+        return serve(tls, LOOPBACK);
+    }
+
+    private int serve(boolean tls, String host) {
         Router router = Router.router(vertx);
         Echo.mount(vertx, router, Future::succeededFuture);
         router.route("/moved").handler(call -> call.redirect("/"));
@@ -271,7 +293,7 @@ class ServiceClientIT {
             options.setSsl(true).setUseAlpn(true).setKeyCertOptions(certificate);
         }
         return Waiting.result(
-                        vertx.createHttpServer(options).requestHandler(router).listen(0, LOOPBACK))
+                        vertx.createHttpServer(options).requestHandler(router).listen(0, host))
                 .actualPort();
     }
 

@@ -37,8 +37,9 @@ final class Endpoint {
     private long silenceCountedUntil;
 
     Endpoint(Provider provider, long now) {
+        String host = provider.address().host(); // Vert.x makes an authority of it, in which IPv6 needs brackets.
         address = SocketAddress.inetSocketAddress(
-                provider.address().port(), provider.address().host());
+                provider.address().port(), host.contains(":") ? "[" + host + "]" : host);
         tls = provider.tls();
         silenceCountedUntil = now;
         responded(now);
