@@ -8,7 +8,6 @@ import io.gossip.core.internal.table.MemberTable;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.KeysPublication;
-import io.gossip.eventbus.Registration;
 import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.transport.internal.environment.Environment;
@@ -18,7 +17,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +38,6 @@ public final class Discovery {
     private final GossipAddresses addresses;
     private final Environment environment;
     private final Offers offers;
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable State state;
     private volatile Promise<Void> complete = Promise.promise();
 
@@ -81,7 +78,7 @@ public final class Discovery {
 
     /**
      * {@return the offers of members that fell silent less than a minute ago} Members that are known to have ended are left out, because
-     * their addresses get reused. No listener is called when the minute is over.
+     * their addresses get reused.
      */
     public List<Provider> silent(String name, Selection selection) {
         State now = state;
@@ -92,12 +89,6 @@ public final class Discovery {
             Long since = now.silentSinceNanos().get(member);
             return since != null && environment.nanoTime() - since < SILENCE_NANOS;
         });
-    }
-
-    /** Adds a listener for new snapshots and the complete view. It runs on the node's context, and must neither block nor throw. */
-    public Registration onChange(Runnable listener) {
-        listeners.add(listener);
-        return () -> listeners.remove(listener);
     }
 
     /** {@return whether the latest member has had a complete view of the cluster} */
@@ -120,7 +111,6 @@ public final class Discovery {
     /** Records that the view is complete. Call it on the node's context. */
     public void viewCompleted() {
         complete.tryComplete();
-        listeners.forEach(Runnable::run);
     }
 
     /** Takes the member's next snapshot. Call it on the node's context. */
@@ -135,7 +125,6 @@ public final class Discovery {
         if (keys != null && keys.node().equals(update.picture().self()) && changes(keys, ServiceInfo.KEY)) {
             offers.republish();
         }
-        listeners.forEach(Runnable::run);
     }
 
     private static boolean changes(KeysPublication keys, String key) {
