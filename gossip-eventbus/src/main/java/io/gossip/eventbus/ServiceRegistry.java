@@ -146,6 +146,7 @@ public final class ServiceRegistry {
      * <p>A request takes the next provider if it cannot connect, and is never repeated once it has been sent. It waits for a provider
      * and a connection for its connect timeout, or else its timeout, or else 10 s. It then fails with a
      * {@link java.net.ConnectException} that names the service and the reason, as it does if the queue is full or the client is closed.
+     * If a request has a timeout, but neither a connect nor an idle timeout, only the rest of it remains for the response to begin.
      *
      * @param name the name of an offer, or the type of a registered service
      * @param options copied. A default host other than {@code localhost} replaces the provider's host in the authority and in the

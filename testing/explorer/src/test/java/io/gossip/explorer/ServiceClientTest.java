@@ -125,6 +125,52 @@ class ServiceClientTest {
         });
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void theWaitInTheQueueCountsTowardsTheTimeout(HttpVersion version) {
+        run(version, rig -> {
+            Future<String> queued = rig.call("/1000", 8_000);
+            rig.sleep(3_000);
+            Provider provider = rig.provider();
+            rig.simulation.await(() -> !rig.handled.isEmpty());
+            provider.member.host().powerOff();
+
+            assertThat(rig.failure(queued)).isNotInstanceOf(ConnectException.class);
+            assertThat(rig.slowestMillis).isBetween(7_999L, 8_000L);
+        });
+    }
+
+    @Test
+    void separateTimeoutsKeepTheirFullLength() {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            RequestOptions slow = new RequestOptions().setURI("/7000").setTimeout(8_000);
+            Future<?> both = rig.caller.call(vertx -> Future.all(
+                    send(rig.client, new RequestOptions(slow).setIdleTimeout(8_000)),
+                    send(rig.client, new RequestOptions(slow).setConnectTimeout(8_000))));
+            rig.sleep(3_000);
+            rig.provider();
+
+            rig.simulation.await(both);
+        });
+    }
+
+    @Test
+    void anOverloadFailsOnlyTheExcessAndDoesNotSendIt() {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            rig.providers(1);
+            List<Future<String>> calls = new ArrayList<>();
+            while (calls.size() < 400) { // twice as many as five connections can serve
+                calls.add(rig.call("/200", 2_000));
+                rig.sleep(20);
+            }
+
+            assertThat(calls.stream().filter(Future::succeeded).count()).isGreaterThan(180);
+            assertThat(calls.stream().filter(Future::failed).map(Future::cause))
+                    .isNotEmpty()
+                    .allMatch(ConnectException.class::isInstance);
+        });
+    }
+
     @Test
     void passesOverAProviderThatRefusesConnectionsUntilItIsBack() {
         run(HttpVersion.HTTP_1_1, rig -> {

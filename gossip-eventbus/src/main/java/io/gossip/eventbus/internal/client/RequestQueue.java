@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The requests of one client that wait for a provider. They wait here, in order, and not in the pool of one provider, which may be
  * slow, lost or about to stop. One timer serves all of them, and runs only while some wait.
  *
+ * <p>While the oldest request has used more than half of its time, the newest goes first. Otherwise, under overload, every request would
+ * be sent just before its timeout, and none would succeed.
+ *
  * <p><b>Threads:</b> thread-safe. A call continues on its own context, and never under this lock.
  */
 final class RequestQueue {
@@ -132,7 +135,9 @@ final class RequestQueue {
     private void assign(long now) {
         balancer.refresh(now);
         while (!waiting.isEmpty()) {
-            Call call = waiting.element();
+            Call oldest = waiting.getFirst();
+            boolean isBehind = oldest.remainingNanos(now) < oldest.limitNanos() / 2;
+            Call call = isBehind ? waiting.getLast() : oldest;
             if (!expire(call, now)) {
                 Endpoint endpoint = balancer.beginAttempt(now);
                 if (endpoint == null) {
@@ -140,7 +145,11 @@ final class RequestQueue {
                 }
                 resume(call, () -> call.connect(endpoint));
             }
-            waiting.remove();
+            if (isBehind) {
+                waiting.removeLast();
+            } else {
+                waiting.removeFirst();
+            }
         }
     }
 

@@ -135,12 +135,19 @@ public final class ServiceClient {
         connection.shutdown(365, DAYS);
     }
 
+    private static long timerMillis(long nanos) {
+        return Math.max(1, NANOSECONDS.toMillis(nanos));
+    }
+
     private final class ServiceCall implements RequestQueue.Call {
         private final Context context = vertx.getOrCreateContext();
         private final Promise<HttpClientRequest> result = HttpClients.promise(context);
         private final long createdAt = environment.nanoTime();
         private final long limitNanos;
         private final RequestOptions options;
+
+        /** Whether one timeout covers the waits for a connection and for the response. Vert.x would grant it to each. */
+        private final boolean hasDeadline;
 
         /** The host of the authority and of the certificate; null for that of the provider. */
         private final @Nullable String host;
@@ -151,9 +158,13 @@ public final class ServiceClient {
             options = new RequestOptions(given);
             long limit = given.getConnectTimeout() > 0 ? given.getConnectTimeout() : given.getTimeout();
             limitNanos = MILLISECONDS.toNanos(limit > 0 ? limit : DEFAULT_WAIT_MILLIS);
+            hasDeadline = given.getTimeout() > 0 && given.getConnectTimeout() <= 0 && given.getIdleTimeout() < 0;
             String named = Objects.requireNonNullElse(given.getHost(), defaultHost);
             host = named.equals(NO_HOST) ? null : named;
             ssl = given.isSsl();
+            if (hasDeadline) {
+                options.setTimeout(-1);
+            }
         }
 
         @Override
@@ -180,7 +191,7 @@ public final class ServiceClient {
                     .setHost(host == null ? endpoint.address.host() : host)
                     .setPort(endpoint.address.port())
                     .setSsl(endpoint.tls ? Boolean.TRUE : ssl)
-                    .setConnectTimeout(Math.max(1, NANOSECONDS.toMillis(nanos)));
+                    .setConnectTimeout(timerMillis(nanos));
             Future<HttpClientRequest> attempt;
             try {
                 attempt = plain.request(options);
@@ -197,6 +208,9 @@ public final class ServiceClient {
                 } else if (failure != null) {
                     queue.notConnected(this, endpoint, failure, since, now);
                 } else if (queue.connected(this, endpoint, now)) {
+                    if (hasDeadline) {
+                        request.idleTimeout(timerMillis(remainingNanos(now)));
+                    }
                     observe(request, endpoint, now);
                     result.complete(request);
                 } else {
