@@ -126,7 +126,8 @@ class ServiceListingTest {
             Member restarted = site.start(old.host());
 
             List<Future<Response>> responses = new ArrayList<>();
-            for (int i = 0; i < 200; i++) {
+            // The only seed node waits up to 3 s for a first contact, and 3 s after it.
+            for (int i = 0; i < 310; i++) {
                 responses.add(site.send(restarted, HttpMethod.GET, "?format=prometheus", ""));
                 site.simulation.sleep(Duration.ofMillis(20));
             }
