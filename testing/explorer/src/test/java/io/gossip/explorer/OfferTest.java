@@ -161,7 +161,7 @@ class OfferTest {
         OfferCluster.run(cluster -> {
             Member member = cluster.add();
             ServiceRegistry services = registry(member);
-            for (String name : List.of("", "a/b", "a b", "ü", "x".repeat(129))) {
+            for (String name : List.of("", ".", "..", "a/b", "a b", "ü", "x".repeat(129))) {
                 assertThat(cluster.failure(member, vertx -> services.offer(name, 80)))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("service name");

@@ -70,6 +70,10 @@ public record OfferKey(
     /** Throws {@link IllegalArgumentException} unless an offer can have this name. */
     public static void requireName(String name) {
         requireName("service name", name);
+        if (name.equals(".") || name.equals("..")) {
+            throw new IllegalArgumentException(
+                    "A service name cannot be '" + name + "', because a URL's path cannot hold it");
+        }
     }
 
     private static void requireName(String kind, String name) {
