@@ -155,7 +155,7 @@ public final class NodeOptionTable {
             .description("The UDP address on which this member listens for gossip. Port 0 takes any free port.")
             .guidance("An address that routes to a seed node is used with that seed's port. The program does not use "
                     + "`listen-addr` if that is a wildcard, a seed node is remote and `advertise-addr` is not set. "
-                    + "Applications have no `listen-addr`.")
+                    + "In an application, `listen-addr` never sets this address.")
             .fixed();
 
     static final Option<String> ADVERTISE_ADDRESS = OPTIONS.define(
