@@ -101,9 +101,8 @@ public final class ServiceCalls {
             String protocol = version == HttpVersion.HTTP_2 ? "| HTTP/2" : "| HTTP/1.1";
             System.out.println(protocol + " | 64 | 10 s | " + compare(sides, 64) + " |");
             System.out.println(protocol + " | 1 | 10 s | " + compare(sides, 1) + " |");
-            timeoutMillis =
-                    -1; // The plain client then needs no timer, while the other one still limits its wait for a
-                        // connection.
+            // The plain client then needs no timer, while the other one still limits its wait for a connection.
+            timeoutMillis = -1;
             System.out.println(protocol + " | 64 | none | " + compare(sides, 64) + " |");
             timeoutMillis = TIMEOUT_MILLIS;
         }
