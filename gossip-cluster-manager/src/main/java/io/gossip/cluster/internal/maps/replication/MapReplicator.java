@@ -425,7 +425,7 @@ public final class MapReplicator {
             wasOfferedEntries |=
                     message instanceof ReplicationMessage.Hello hello && hello.isReady() && hello.hasHistory();
             hasFullCopy |= link.hasFullCopy();
-            scheduler.startDue(status.links(), now);
+            scheduler.startDue(status.respondingLinks(now), now);
         }
         scheduleFlush();
     }
@@ -487,7 +487,7 @@ public final class MapReplicator {
             sendHeartbeats();
         }
         if (!isIdle || scheduler.isBackgroundDue(peers.size(), now)) {
-            scheduler.startDue(status.links(), now);
+            scheduler.startDue(status.respondingLinks(now), now);
         }
         flush();
     }

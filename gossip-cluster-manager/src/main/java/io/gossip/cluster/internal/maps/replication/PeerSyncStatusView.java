@@ -147,10 +147,19 @@ public final class PeerSyncStatusView {
 
     /** {@return the links of all connected peers} */
     List<ReplicationProtocolHandler> links() {
+        return linksOf(peer -> true);
+    }
+
+    /** {@return the links of the peers that are not silent} A pull from each silent one would hold back the others until it stalls. */
+    List<ReplicationProtocolHandler> respondingLinks(long nowMillis) {
+        return linksOf(peer -> !peer.isSilent(nowMillis));
+    }
+
+    private List<ReplicationProtocolHandler> linksOf(Predicate<PeerAckAndBackoffState> condition) {
         List<ReplicationProtocolHandler> links = new ArrayList<>(peers.size());
         for (PeerAckAndBackoffState peer : peers) {
             ReplicationProtocolHandler link = peer.link();
-            if (link != null) {
+            if (link != null && condition.test(peer)) {
                 links.add(link);
             }
         }

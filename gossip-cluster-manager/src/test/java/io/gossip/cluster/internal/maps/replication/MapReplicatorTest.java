@@ -91,6 +91,27 @@ class MapReplicatorTest {
     }
 
     @Test
+    void severalSilentPeersDelayThePullFromAnotherOnlyOnce() {
+        List<Member> lost = List.of(b, cluster.join(), cluster.join(), cluster.join());
+        Member writer = cluster.join();
+        cluster.run(1_000);
+        lost.forEach(cluster::isolate);
+        a.replica.synchronizeAgain();
+        writer.resetConnections();
+
+        cluster.run(3_000);
+
+        assertThat(writer.replica.status().synchronizedPeers()).containsExactly(a.identity);
+        assertThat(writer.write("session", "logged in")).isEqualTo(WriteReplicationOutcome.REPLICATED);
+        assertThat(a.get("session")).isEqualTo("logged in");
+
+        cluster.heal();
+        cluster.run(3_000);
+
+        assertThat(a.replica.status().unsynchronizedPeers()).isEmpty();
+    }
+
+    @Test
     void aFrozenMemberDelaysWritesOnceAndCountsAgainWhenItHasCaughtUp() {
         Member c = cluster.join();
         c.freeze(4_000);
