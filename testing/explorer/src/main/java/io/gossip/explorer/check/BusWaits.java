@@ -5,6 +5,7 @@ import io.gossip.explorer.history.BusMessage;
 import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.scenario.Action;
 import java.util.EnumSet;
@@ -47,6 +48,17 @@ record BusWaits(History history, Faults faults) {
     /** {@return whether a request or its reply may wait for an old connection} */
     boolean delaysRequest(Life sender, Life receiver, double sent) {
         return waits(sender, receiver, sent) || waits(receiver, sender, sent);
+    }
+
+    /** {@return whether a recovery was late because of a request that had to wait, and ended within that wait} */
+    boolean delays(History.Recovery recovery) {
+        return history.operations.stream()
+                .filter(request -> request.kind == Operation.Kind.KEYED_REQUEST
+                        && request.toString().equals(recovery.trouble()))
+                .anyMatch(request -> history.lives.stream()
+                        .anyMatch(owner -> owner.nodeId.equals(request.owner)
+                                && delaysRequest(request.life, owner, request.invoked)
+                                && delaysRequest(request.life, owner, recovery.finished())));
     }
 
     /** {@return whether a message may still wait when its request times out, its consumer or sender goes, or the next fault begins} */

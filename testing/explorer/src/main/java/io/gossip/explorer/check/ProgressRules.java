@@ -137,7 +137,9 @@ final class ProgressRules {
             verdict.judge(
                     false,
                     Harm.OUTAGE,
-                    recovery.awaitedBootstrap() ? exemptions.progress.forLateBootstrap(recovery.healed()) : null,
+                    recovery.awaitedBootstrap()
+                            ? exemptions.progress.forLateBootstrap(recovery.healed())
+                            : Reason.BEHIND_OLD_CONNECTION.when(exemptions.bus.delays(recovery)),
                     () -> "The cluster recovered only at " + History.format(recovery.finished()) + since
                             + recovery.trouble());
         }

@@ -6,6 +6,7 @@ import io.gossip.explorer.history.BusMessage;
 import io.gossip.explorer.history.BusMessage.Mode;
 import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
@@ -59,6 +60,22 @@ class BusWaitsTest extends ForgedHistory {
 
         send(Mode.REQUEST, seconds);
         assertFails(Checker.EVENT_BUS);
+    }
+
+    @Test
+    void aRequestThatWaitsDelaysTheRecoveryOnlyUntilTheWaitMustHaveEnded() {
+        drop();
+        Operation request = fail(two, 175, Operation.Kind.KEYED_REQUEST, "v1");
+        one.nodeId = "owner";
+        request.owner = one.nodeId;
+        history.recovery = new History.Recovery(145_000, request.toString(), false, History.NEVER, null, 186_000);
+        assertExcused(Checker.RECOVERY, Reason.BEHIND_OLD_CONNECTION);
+
+        history.recovery = new History.Recovery(145_000, request.toString(), false, History.NEVER, null, 187_000);
+        assertFails(Checker.RECOVERY);
+
+        history.recovery = new History.Recovery(145_000, "nobody gets the lock", false, History.NEVER, null, 186_000);
+        assertFails(Checker.RECOVERY);
     }
 
     @Test
