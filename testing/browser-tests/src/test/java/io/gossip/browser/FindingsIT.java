@@ -24,6 +24,9 @@ import io.gossip.eventbus.Readiness;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.store.StoreHealth;
+import io.gossip.web.GossipWebOptions;
+import io.gossip.web.GossipWebVerticle;
+import io.gossip.web.WebSecurityOptions;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -97,6 +100,7 @@ class FindingsIT {
 
             compared.addAll(compare(troubledMembers(healthy, real.httpPort(), Setup.NONE), faultsOfTheNode(healthy)));
             compared.addAll(compare(troubledMembers(healthy, real.httpPort(), Setup.NAME), faultsOfTheData(healthy)));
+            compared.addAll(compareWithOverriddenSecurity(cluster));
         }
 
         assertThat(compared).containsExactlyInAnyOrderElementsOf(documentedKinds());
@@ -110,13 +114,36 @@ class FindingsIT {
             String shown = Doctor.onPage(browser);
 
             assertThat(Doctor.run(browser)).isEqualTo("shop-1 is a data member (live: 3 data, 0 lite)\n" + shown);
-            String json = Doctor.run(browser, "--json");
-            browser.reset();
-            return new JsonObject(json)
-                    .getJsonArray("findings").stream()
-                            .map(finding -> ((JsonObject) finding).getString("kind"))
-                            .toList();
+            return finishAndListKinds();
         }
+    }
+
+    /** A second web verticle of the member drops a protection that the settings of the process ask for. */
+    private List<String> compareWithOverriddenSecurity(DashboardCluster cluster) {
+        GossipWebOptions options;
+        System.setProperty("gossip.allowed-host", "shop.example");
+        try {
+            options = GossipWebOptions.ofProcess();
+        } finally {
+            System.clearProperty("gossip.allowed-host");
+        }
+        DashboardCluster.Member member = cluster.member(0);
+        options.setPort(0).setAddressPrefix(member.prefix()).setSecurity(new WebSecurityOptions());
+        await(cluster.vertx().deployVerticle(new GossipWebVerticle(options)));
+
+        browser.openPage(member.httpPort());
+        browser.await("the page has the note", () -> Doctor.onPage(browser).contains("overrides the settings"));
+        assertThat(Doctor.run(browser)).contains(Doctor.onPage(browser));
+        return finishAndListKinds();
+    }
+
+    private List<String> finishAndListKinds() {
+        String json = Doctor.run(browser, "--json");
+        browser.reset();
+        return new JsonObject(json)
+                .getJsonArray("findings").stream()
+                        .map(finding -> ((JsonObject) finding).getString("kind"))
+                        .toList();
     }
 
     private static List<String> documentedKinds() throws IOException {
