@@ -39,11 +39,13 @@ public final class ApiContract {
     private static final ApiContract RELEASED = load("openapi-0.7.0.json");
 
     private final JsonObject document;
+    private final List<Operation> operations;
     private final SchemaRegistry registry;
     private final Map<String, Schema> schemas = new ConcurrentHashMap<>();
 
     public ApiContract(JsonObject document) {
         this.document = document;
+        operations = operationsOf(document);
         JsonObject closed = document.copy();
         objectSchemas(closed).toList().forEach(schema -> schema.put("additionalProperties", false));
         registry = SchemaRegistry.withDialect(
@@ -79,12 +81,20 @@ public final class ApiContract {
 
     /** An operation of the document, with its JSON pointer. */
     public record Operation(String path, String method, JsonObject json, String pointer) {
+        private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
+
         boolean isAt(String rawPath) {
+            return PATTERNS.computeIfAbsent(path, Operation::pattern)
+                    .matcher(rawPath)
+                    .matches();
+        }
+
+        private static Pattern pattern(String path) {
             StringBuilder regex = new StringBuilder();
             for (String part : path.split("(?=\\{)|(?<=})", -1)) {
                 regex.append(part.startsWith("{") ? (part.equals("{key}") ? ".+" : "[^/]+") : Pattern.quote(part));
             }
-            return rawPath.matches("(?s)" + regex);
+            return Pattern.compile("(?s)" + regex);
         }
 
         HttpMethod httpMethod() {
@@ -98,6 +108,10 @@ public final class ApiContract {
     }
 
     public List<Operation> operations() {
+        return operations;
+    }
+
+    private static List<Operation> operationsOf(JsonObject document) {
         List<Operation> found = new ArrayList<>();
         JsonObject paths = document.getJsonObject("paths");
         for (String path : paths.fieldNames()) {
@@ -106,7 +120,7 @@ public final class ApiContract {
                 found.add(new Operation(path, method, paths.getJsonObject(path).getJsonObject(method), pointer));
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** Resolves a {@code $ref}, or returns the value if it has none. */

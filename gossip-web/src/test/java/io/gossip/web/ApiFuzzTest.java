@@ -16,9 +16,10 @@ import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,9 @@ class ApiFuzzTest {
             "true",
             "false",
             "yes",
+            ".",
             "..",
+            "...",
             "a/b",
             "é",
             "aé\ud83d\ude00",
@@ -96,6 +99,10 @@ class ApiFuzzTest {
     private final ApiContract contract = new ApiContract(WebFixture.await(
                     client.get(server.httpPort(), "127.0.0.1", "/openapi.json").send())
             .bodyAsJsonObject());
+    private final Map<String, Parameter> known = new HashMap<>();
+
+    /** A parameter, with the values of the pool that can be sent in it, and those of them that its schema allows. */
+    private record Parameter(String name, String in, boolean required, List<String> values, List<String> valid) {}
 
     /** A request under construction. */
     private static final class GeneratedRequest {
@@ -115,14 +122,65 @@ class ApiFuzzTest {
     @Test
     void acceptsValidRequestsAndRejectsInvalidOnes() {
         System.out.println("random seed " + seed);
-        List<ApiContract.Operation> operations = contract.operations().stream()
-                .filter(operation -> !operation.path().equals("/api/v1/events")) // an endless stream
-                .toList();
         for (int round = 0; round < ROUNDS; round++) {
-            for (ApiContract.Operation operation : operations) {
+            for (ApiContract.Operation operation : operations()) {
                 send(operation, generated(operation, round % 2 == 1));
             }
         }
+    }
+
+    /** Random requests meet a single wrong value only with some seeds. */
+    @Test
+    void agreesWithTheDocumentOnEveryValueOfEveryParameter() {
+        for (ApiContract.Operation operation : operations()) {
+            List<Parameter> parameters = parameters(operation);
+            for (Parameter varied : parameters) {
+                for (String value : varied.values()) {
+                    GeneratedRequest generated = new GeneratedRequest();
+                    generated.path = operation.path();
+                    set(generated, varied, value);
+                    parameters.stream()
+                            .filter(other -> other.required() && !other.equals(varied))
+                            .forEach(other -> add(generated, other, false));
+                    if (operation.json().containsKey("requestBody")) {
+                        addBody(generated, operation, false);
+                    }
+                    send(operation, generated);
+                }
+            }
+        }
+    }
+
+    private List<ApiContract.Operation> operations() {
+        return contract.operations().stream()
+                .filter(operation -> !operation.path().equals("/api/v1/events")) // an endless stream
+                .toList();
+    }
+
+    private List<Parameter> parameters(ApiContract.Operation operation) {
+        List<Parameter> parameters = new ArrayList<>();
+        JsonArray all = operation.json().getJsonArray("parameters", new JsonArray());
+        for (int i = 0; i < all.size(); i++) {
+            JsonObject given = all.getJsonObject(i);
+            String pointer = given.containsKey("$ref")
+                    ? given.getString("$ref").substring(1)
+                    : operation.pointer() + "/parameters/" + i;
+            parameters.add(known.computeIfAbsent(pointer, key -> parameter(contract.resolve(given), key + "/schema")));
+        }
+        return parameters;
+    }
+
+    private Parameter parameter(JsonObject parameter, String schema) {
+        String in = parameter.getString("in");
+        String kind = contract.resolve(parameter.getJsonObject("schema")).getString("type", "string");
+        List<String> values = POOL.stream()
+                .filter(value -> !(in.equals("path") && value.isEmpty())) // an empty segment selects the parent path
+                .filter(value -> !(in.equals("header") && value.chars().anyMatch(c -> c < 0x20 || c > 0x7e)))
+                .toList();
+        List<String> valid = values.stream()
+                .filter(value -> contract.fits(schema, json(kind, value)))
+                .toList();
+        return new Parameter(parameter.getString("name"), in, parameter.getBoolean("required", false), values, valid);
     }
 
     private void send(ApiContract.Operation operation, GeneratedRequest generated) {
@@ -165,14 +223,8 @@ class ApiFuzzTest {
     private GeneratedRequest generated(ApiContract.Operation operation, boolean mayBreak) {
         GeneratedRequest generated = new GeneratedRequest();
         generated.path = operation.path();
-        JsonArray parameters = operation.json().getJsonArray("parameters", new JsonArray());
-        for (int i = 0; i < parameters.size(); i++) {
-            JsonObject given = parameters.getJsonObject(i);
-            String pointer = given.containsKey("$ref")
-                    ? given.getString("$ref").substring(1)
-                    : operation.pointer() + "/parameters/" + i;
-            boolean breaks = mayBreak && !generated.broken && random.nextInt(3) == 0;
-            add(generated, contract.resolve(given), pointer + "/schema", breaks);
+        for (Parameter parameter : parameters(operation)) {
+            add(generated, parameter, mayBreak && !generated.broken && random.nextInt(3) == 0);
         }
         if (operation.json().containsKey("requestBody")) {
             addBody(generated, operation, mayBreak && !generated.broken);
@@ -187,33 +239,29 @@ class ApiFuzzTest {
         return generated;
     }
 
-    private void add(GeneratedRequest generated, JsonObject parameter, String schema, boolean breaks) {
-        boolean required = parameter.getBoolean("required", false);
-        String in = parameter.getString("in");
-        JsonObject type = contract.resolve(parameter.getJsonObject("schema"));
-        if (!required && !breaks && random.nextBoolean()) {
+    private void add(GeneratedRequest generated, Parameter parameter, boolean breaks) {
+        if (!parameter.required() && !breaks && random.nextBoolean()) {
             return;
         }
-        String kind = type.getString("type", "string");
-        Predicate<String> fits = value -> contract.fits(schema, json(kind, value));
-        List<String> choice = POOL.stream()
-                .filter(value -> fits.test(value) != breaks)
-                .filter(value -> !(in.equals("path") && value.isEmpty())) // an empty segment selects the parent path
-                .filter(value -> !(in.equals("header") && value.chars().anyMatch(c -> c < 0x20 || c > 0x7e)))
+        List<String> choice = parameter.values().stream()
+                .filter(value -> parameter.valid().contains(value) != breaks)
                 .toList();
         if (choice.isEmpty() && breaks) {
-            add(generated, parameter, schema, false); // the schema allows every value
+            add(generated, parameter, false); // the schema allows every value
             return;
         }
-        String value = choice.get(random.nextInt(choice.size()));
-        generated.broken |= breaks;
-        generated.allowed &= !breaks;
-        switch (in) {
+        set(generated, parameter, choice.get(random.nextInt(choice.size())));
+    }
+
+    private static void set(GeneratedRequest generated, Parameter parameter, String value) {
+        boolean valid = parameter.valid().contains(value);
+        generated.broken |= !valid;
+        generated.allowed &= valid;
+        switch (parameter.in()) {
             case "path" ->
-                generated.path =
-                        generated.path.replace("{" + parameter.getString("name") + "}", ApiReadTest.encoded(value));
-            case "query" -> generated.query.add(parameter.getString("name") + "=" + ApiReadTest.encoded(value));
-            default -> generated.headers.add(new String[] {parameter.getString("name"), value});
+                generated.path = generated.path.replace("{" + parameter.name() + "}", ApiReadTest.encoded(value));
+            case "query" -> generated.query.add(parameter.name() + "=" + ApiReadTest.encoded(value));
+            default -> generated.headers.add(new String[] {parameter.name(), value});
         }
     }
 
