@@ -35,7 +35,10 @@
     <developerConnection>scm:git:${gossip.home}</developerConnection>
   </scm>
 
-  <!-- Each module may use those above it in this list, never one below: see the module-layers execution of each pom. -->
+  <!--
+    The libraries. The profile `whole-tree` continues this list.
+    Each module may use those above it, never one below: see the module-layers execution of each pom.
+  -->
   <modules>
     <module>gossip-bom</module>
     <module>testing/test-kit</module>
@@ -47,17 +50,10 @@
     <module>gossip-consistent</module>
     <module>gossip-cluster-manager</module>
     <module>gossip-junit</module>
-    <module>testing/explorer</module>
     <module>gossip-eventbus</module>
     <module>gossip-web</module>
     <module>gossip-messaging</module>
     <module>gossip-simulator</module>
-    <module>gossip-cli</module>
-    <module>distribution</module>
-    <module>examples</module>
-    <module>benchmarks</module>
-    <module>testing/interop</module>
-    <module>testing/browser-tests</module>
   </modules>
 
   <!-- Every version of the build stands here; module poms name none. -->
@@ -871,6 +867,36 @@
   </build>
 
   <profiles>
+    <!-- `mvn -Dlibraries install` builds only the modules that an application can depend on, and compiles no tests. -->
+    <profile>
+      <id>libraries</id>
+      <activation>
+        <property>
+          <name>libraries</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>whole-tree</id>
+      <activation>
+        <property>
+          <name>!libraries</name>
+        </property>
+      </activation>
+      <modules>
+        <module>testing/explorer</module>
+        <module>gossip-cli</module>
+        <module>distribution</module>
+        <module>examples</module>
+        <module>benchmarks</module>
+        <module>testing/interop</module>
+        <module>testing/browser-tests</module>
+      </modules>
+    </profile>
+
     <!-- The scripts in .ci choose this option for the machine. -->
     <profile>
       <id>ci-jvm</id>
