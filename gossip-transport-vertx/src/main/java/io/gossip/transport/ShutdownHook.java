@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.vertx.BlockedClose;
 import io.gossip.transport.internal.vertx.PerVertx;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The hook also has a time limit. If the close has not finished, the hook logs a warning and lets the process end. The other members
  * treat that as a crash, unless the member has left.
+ *
+ * <p>A simulated member of {@code gossip-junit} gets no hook, because it ends with its test.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -71,7 +74,7 @@ public final class ShutdownHook {
         // A second close() succeeds at once, so only the end of the event loops shows that the members have left.
         CompletableFuture<Void> ended = new CompletableFuture<>();
         PerVertx.onEnd(vertx, () -> ended.complete(null));
-        Runtime.getRuntime().addShutdownHook(new Thread("gossip-shutdown") {
+        Environment.of(vertx).addShutdownHook(new Thread("gossip-shutdown") {
             private @Nullable BlockedClose blocked;
 
             /** The JVM starts its hooks on the thread that has called exit. */

@@ -93,6 +93,9 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     }
 
     @Override
+    public void addShutdownHook(Thread hook) {}
+
+    @Override
     public Pool newPool(String name, int threads, int maxQueued) {
         List<VirtualLoop> loops = new ArrayList<>(List.of(process.newLoop(VirtualLoop.Role.WORKER)));
         return new Pool() {

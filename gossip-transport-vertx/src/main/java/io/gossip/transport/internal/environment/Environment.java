@@ -78,6 +78,9 @@ public interface Environment {
      */
     Runnable onExit(Supplier<CompletableFuture<Void>> task, Duration limit);
 
+    /** Calls {@link Runtime#addShutdownHook}, unless the process is simulated. */
+    void addShutdownHook(Thread hook);
+
     /** Threads for work that must delay neither an event loop nor the application's workers. */
     interface Pool extends Executor {
         /** Ends the threads as soon as they are idle. The pool stays usable. */

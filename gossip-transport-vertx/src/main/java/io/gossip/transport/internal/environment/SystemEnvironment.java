@@ -66,6 +66,11 @@ final class SystemEnvironment implements Environment {
     }
 
     @Override
+    public void addShutdownHook(Thread hook) {
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    @Override
     public Pool newPool(String name, int threads, int maxQueued) {
         return new SystemPool(name, threads, maxQueued);
     }
