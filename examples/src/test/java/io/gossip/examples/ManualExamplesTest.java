@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that every Java block of the README and the manual is a quotation of code that a test runs. The comment
  * {@code <!-- example:Name -->} before a block names a class of this module. A name with a slash is the path of a file from this
- * module's directory, and may be quoted in XML too.
+ * module's directory, and may be quoted in XML too. If several tests run a block, commas separate their names.
  */
 class ManualExamplesTest {
     // Surefire runs a module's tests in the module's own folder.
@@ -79,8 +79,9 @@ class ManualExamplesTest {
                 Matcher block = BLOCK.matcher(Files.readString(page));
                 while (block.find()) {
                     String program = block.group("program");
-                    blocks.add(new Block(
-                            ROOT.relativize(page).toString(), program == null ? "" : program, block.group("code")));
+                    for (String name : (program == null ? "" : program).split(",", -1)) {
+                        blocks.add(new Block(ROOT.relativize(page).toString(), name, block.group("code")));
+                    }
                 }
             }
         }

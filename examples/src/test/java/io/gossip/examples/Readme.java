@@ -18,7 +18,7 @@ final class Readme {
         verticles(args[0].equals("manager") ? manager() : Vertx.vertx());
     }
 
-    private static void verticles(Vertx vertx) {
+    static void verticles(Vertx vertx) {
         vertx.eventBus()
                 .<MembersPublication>localConsumer(
                         "gossip.members",

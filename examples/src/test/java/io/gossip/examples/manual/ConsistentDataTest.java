@@ -14,10 +14,12 @@ import io.gossip.transport.SingletonDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.Counter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -52,9 +54,19 @@ class ConsistentDataTest {
             b.call(vertx -> vertx.sharedData().getLock("invoices/2026-12"));
             assertThat(a.run(ConsistentDataTest::listLocks)).containsExactly("invoices/2026-12 is held by b");
 
+            assertResets(a, b);
             assertFences(cluster, a, b);
             cluster.restart("a", "b", "c");
         });
+    }
+
+    private static void assertResets(App a, App b) {
+        Counter order = ConsistentData.of(a.vertx()).counter("order/17");
+        assertThat(a.<Long>call(vertx -> order.addAndGet(5)))
+                .as("an earlier reset has lasted")
+                .isEqualTo(5);
+        b.call(vertx -> resetCounters(ConsistentData.of(vertx), "order/", null));
+        assertThat(a.<Long>call(vertx -> order.get())).isZero();
     }
 
     private void assertFences(ManualCluster cluster, App a, App b) {
@@ -139,6 +151,19 @@ class ConsistentDataTest {
                     fenced.lost().onSuccess(lost -> System.out.println("stop writing"));
                 })
                 .onFailure(Throwable::printStackTrace);
+    }
+
+    private static Future<Void> resetCounters(ConsistentData data, String prefix, @Nullable String after) {
+        return data.directory().counters(prefix, after, 500).compose(page -> {
+            var resets = page.items().stream().map(item -> {
+                Counter counter = data.counter(item.name());
+                return counter.get()
+                        .compose(value -> value == 0 ? Future.succeededFuture(true) : counter.compareAndSet(value, 0));
+            });
+            return Future.all(resets.toList())
+                    .compose(done ->
+                            page.next() == null ? Future.succeededFuture() : resetCounters(data, prefix, page.next()));
+        });
     }
 
     private static void listLocks(Vertx vertx) {

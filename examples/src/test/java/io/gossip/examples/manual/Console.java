@@ -19,11 +19,13 @@ final class Console implements AutoCloseable {
     private final Map<String, ByteArrayOutputStream> err = new TreeMap<>();
 
     Console() {
-        System.setOut(recording(out, realOut));
-        System.setErr(recording(err, realErr));
+        System.setOut(recording(out, realOut, false));
+        // A block may call System.exit after it has printed the cause.
+        System.setErr(recording(err, realErr, true));
     }
 
-    private static PrintStream recording(Map<String, ByteArrayOutputStream> byProcess, PrintStream real) {
+    private static PrintStream recording(
+            Map<String, ByteArrayOutputStream> byProcess, PrintStream real, boolean echoes) {
         OutputStream sorter = new OutputStream() {
             @Override
             public void write(int value) {
@@ -36,6 +38,9 @@ final class Console implements AutoCloseable {
                 if (process == null) {
                     real.write(bytes, offset, length);
                 } else if (!process.hasEnded()) {
+                    if (echoes) {
+                        real.write(bytes, offset, length);
+                    }
                     byProcess
                             .computeIfAbsent(process.name(), name -> new ByteArrayOutputStream())
                             .write(bytes, offset, length);
@@ -53,10 +58,12 @@ final class Console implements AutoCloseable {
     }
 
     /** {@return the error output of each process that has any} The notices of the JVM and SLF4J do not count. */
-    List<String> failures() {
+    List<String> failures(List<String> allowed) {
         return err.entrySet().stream()
                 .map(entry -> entry.getKey() + ": " + entry.getValue().toString(StandardCharsets.UTF_8))
-                .filter(text -> text.lines().anyMatch(line -> !line.matches("(\\S+: )?(WARNING|SLF4J).*")))
+                .filter(text -> text.lines()
+                        .filter(line -> allowed.stream().noneMatch(line::contains))
+                        .anyMatch(line -> !line.matches("(\\S+: )?(WARNING|SLF4J).*")))
                 .toList();
     }
 

@@ -59,6 +59,7 @@ public final class ManualCluster {
     private final Map<String, String> settings = new TreeMap<>(Map.of("defaults", "0.7", "seed", "members.test:7280"));
     private final List<Function<App, Future<String>>> deployments = new ArrayList<>();
     private final Map<String, App> apps = new LinkedHashMap<>();
+    private final List<String> allowedFailures = new ArrayList<>();
     private Supplier<GossipNodeOptions> managerOptions = GossipNodeOptions::ofProcess;
     private Consumer<GossipClusterManager> managerSetup = manager -> {};
     private @Nullable Run run;
@@ -85,6 +86,12 @@ public final class ManualCluster {
     /** Adds a setting of all processes, such as {@code expected-members}. */
     public ManualCluster set(String key, String value) {
         settings.put(key, value);
+        return this;
+    }
+
+    /** Allows error output with this text, for an application whose own requests can be open at the kill. */
+    public ManualCluster allowFailure(String text) {
+        allowedFailures.add(text);
         return this;
     }
 
@@ -145,7 +152,9 @@ public final class ManualCluster {
     private void verify(Consumer<ManualCluster> promises) {
         try {
             promises.accept(this);
-            assertThat(run().console().failures()).as("printed failures").isEmpty();
+            assertThat(run().console().failures(allowedFailures))
+                    .as("printed failures")
+                    .isEmpty();
             assertThat(simulation().timeline().entries())
                     .filteredOn(entry -> entry.level().equals(Level.SEVERE))
                     .as("logged errors")
@@ -153,7 +162,8 @@ public final class ManualCluster {
         } catch (AssertionError broken) {
             throw new AssertionError(
                     (hasRestarted ? "After" : "Before") + " the restarts: " + broken.getMessage() + "\n"
-                            + run().console().failures() + "\n" + simulation().timeline(),
+                            + run().console().failures(List.of()) + "\n"
+                            + simulation().timeline(),
                     broken);
         }
     }

@@ -33,7 +33,6 @@ import io.vertx.grpc.server.GrpcServer;
 import io.vertx.httpproxy.HttpProxy;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -77,10 +76,11 @@ class ServiceDiscoveryTest {
                 });
     }
 
-    @Test
-    void theResolverReachesARouterAndGivesUpOnALostProvider() {
-        ManualCluster.of(Setup.VERTICLES, "caller", "storage")
-                .deploy(1, app -> {
+    @ParameterizedTest
+    @EnumSource
+    void theResolverReachesARouterAndGivesUpOnALostProvider(Setup setup) {
+        ManualCluster.of(setup, "caller", "storage")
+                .deploy(2, app -> {
                     Router router = Router.router(app.vertx());
                     router.get("/keys").handler(request -> request.end());
                     return app.name().equals("caller")
