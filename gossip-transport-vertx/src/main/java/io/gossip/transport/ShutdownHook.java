@@ -71,10 +71,13 @@ public final class ShutdownHook {
             throw new IllegalArgumentException(
                     "The time limit of the shutdown hook must be between 1 ms and 1 day, but is " + limit);
         }
+        if (!Environment.of(vertx).endsWithJvm()) {
+            return;
+        }
         // A second close() succeeds at once, so only the end of the event loops shows that the members have left.
         CompletableFuture<Void> ended = new CompletableFuture<>();
         PerVertx.onEnd(vertx, () -> ended.complete(null));
-        Environment.of(vertx).addShutdownHook(new Thread("gossip-shutdown") {
+        Runtime.getRuntime().addShutdownHook(new Thread("gossip-shutdown") {
             private @Nullable BlockedClose blocked;
 
             /** The JVM starts its hooks on the thread that has called exit. */

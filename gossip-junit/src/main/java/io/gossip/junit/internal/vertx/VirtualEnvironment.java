@@ -93,7 +93,9 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     }
 
     @Override
-    public void addShutdownHook(Thread hook) {}
+    public boolean endsWithJvm() {
+        return false;
+    }
 
     @Override
     public Pool newPool(String name, int threads, int maxQueued) {

@@ -78,8 +78,8 @@ public interface Environment {
      */
     Runnable onExit(Supplier<CompletableFuture<Void>> task, Duration limit);
 
-    /** Calls {@link Runtime#addShutdownHook}, unless the process is simulated. */
-    void addShutdownHook(Thread hook);
+    /** {@return whether the exit of the JVM is that of the process} A simulated process ends earlier. */
+    boolean endsWithJvm();
 
     /** Threads for work that must delay neither an event loop nor the application's workers. */
     interface Pool extends Executor {

@@ -66,8 +66,8 @@ final class SystemEnvironment implements Environment {
     }
 
     @Override
-    public void addShutdownHook(Thread hook) {
-        Runtime.getRuntime().addShutdownHook(hook);
+    public boolean endsWithJvm() {
+        return true;
     }
 
     @Override
