@@ -195,7 +195,7 @@ public final class MessageNode {
     /**
      * Sends a request to all other live members that offer a service, and collects their replies.
      *
-     * @param serviceType the type of the service
+     * @param serviceType the name of an offer, or the type of a registered service
      * @param payload the request; it is not copied and must not be modified afterwards
      * @param timeout how long to wait for replies
      * @return a future that completes when each member has replied or failed, or when the timeout expires

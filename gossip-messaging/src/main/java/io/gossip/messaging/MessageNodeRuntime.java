@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.messaging.DeliveryException.Reason;
 import io.gossip.messaging.frame.Frame;
@@ -97,15 +98,20 @@ final class MessageNodeRuntime extends AbstractMessagingEndpoint implements Peer
         return receiver.stream();
     }
 
-    /** Returns whether a live peer offers a service of the given type. */
+    /** Returns whether a live peer provides a service. A registered service counts even if its member is not ready. */
     boolean offers(PeerId peer, String serviceType) {
         AdvertisedPeer known = directory().live().get(peer);
-        return known != null
-                && snapshot()
-                        .member(known.identity())
-                        .flatMap(MemberPicture::service)
-                        .filter(service -> service.type().equals(serviceType))
-                        .isPresent();
+        if (known == null) {
+            return false;
+        }
+        ClusterPicture picture = snapshot();
+        boolean isRegistered = picture.member(known.identity())
+                .flatMap(MemberPicture::service)
+                .filter(service -> service.type().equals(serviceType))
+                .isPresent();
+        return isRegistered
+                || picture.providers(serviceType).stream()
+                        .anyMatch(provider -> provider.member().equals(known.identity()));
     }
 
     /** Returns the current values of the counters. May be called from any thread. */

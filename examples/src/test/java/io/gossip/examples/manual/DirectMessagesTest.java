@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.Offer;
+import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.examples.manual.ManualCluster.Setup;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -13,6 +15,7 @@ import io.gossip.messaging.DeliveryException;
 import io.gossip.messaging.MessageNode;
 import io.gossip.messaging.MessageNodeOptions;
 import io.gossip.messaging.MessagingOptions;
+import io.gossip.messaging.Replies;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
@@ -25,9 +28,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -100,6 +105,25 @@ class DirectMessagesTest {
                     .call(vertx -> MessageNode.join(vertx, "gossip", options).compose(MessageNode::close)));
 
             assertThat(warnings(simulation, "listenAddress")).isEqualTo(expected);
+        });
+    }
+
+    @Test
+    void askReachesAMemberForAsLongAsItOffersTheService() {
+        Simulation.run(1, simulation -> {
+            MessageNode caller = echo(simulation, start(simulation, "a"), new SimpleMeterRegistry());
+            Member b = start(simulation, "b");
+            Offer offer = simulation.await(
+                    b.call(vertx -> ServiceRegistry.create(vertx).offer("orders", 8080)));
+            MessageNode provider = echo(simulation, b, new SimpleMeterRegistry());
+            Supplier<Replies> ask = () -> {
+                assertTalk(simulation, caller, provider);
+                return simulation.await(caller.ask("orders", Buffer.buffer("ping"), Duration.ofSeconds(5)));
+            };
+
+            assertThat(ask.get().received()).hasSize(1);
+            simulation.await(b.call(vertx -> offer.withdraw()));
+            assertThat(ask.get().received()).isEmpty();
         });
     }
 
