@@ -99,6 +99,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
     private final BackupDownloadResource downloads;
     private final HttpAddressAdvertiser announcement;
     private final @Nullable HttpMeters meters;
+    private final boolean isRegistryImplicit;
     private final IntSupplier streamCount = this::openStreams;
     private final ResourceRouter resources =
             new ResourceRouter((context, required) -> accessPolicy().check(context, required));
@@ -148,6 +149,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
                 options.getAdvertiseAddress(),
                 security.isTls());
         MeterRegistry registry = integration.registry();
+        isRegistryImplicit = integration.exposed() == null;
         meters = registry == null ? null : HttpMeters.acquire(vertx, registry, options.getAddressPrefix(), streamCount);
 
         ConditionalLongPollHandler reads = new ConditionalLongPollHandler(vertx, cluster, longPolls, writers);
@@ -360,7 +362,7 @@ final class WebApiRuntime implements LocalNodeViewListener {
             announcement.announce(picture.self(), port.getAsInt());
         }
         if (meters != null) {
-            meters.register(picture.clusterId());
+            meters.register(picture.clusterId(), isRegistryImplicit);
         }
     }
 

@@ -55,6 +55,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the Prometheus output of one member in a cluster of two. */
 @Tag("slow")
@@ -305,6 +307,34 @@ class MetricsTest {
         } finally {
             WebFixture.await(measured.close());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aMemberThatWasGivenTheRegistryKeepsItsMeters(boolean isComposite, boolean startsFirst) {
+        MeterRegistry ofVertx = isComposite ? new CompositeMeterRegistry().add(prometheus) : prometheus;
+        Vertx measured = Vertx.builder()
+                .with(new VertxOptions().setMetricsOptions(new MicrometerMetricsOptions().setEnabled(true)))
+                .withMetrics(new MicrometerMetricsFactory(ofVertx))
+                .build();
+        GossipServerOptions other = new GossipServerOptions(
+                GossipOptions.ofProcess()
+                        .setNode(options("two", 7002).getGossip().getNode()),
+                GossipWebOptions.ofProcess().setPort(0));
+        try {
+            if (startsFirst) {
+                start(prometheus);
+            }
+            WebFixture.await(GossipServer.start(measured, other, network.transport()));
+            assertThat(namesIn(prometheus.scrape())).contains("gossip_members", "gossip_http_streams");
+            if (!startsFirst) {
+                start(prometheus);
+            }
+        } finally {
+            WebFixture.await(measured.close());
+        }
+
+        assertThat(namesIn(prometheus.scrape())).contains("gossip_members", "gossip_http_streams");
     }
 
     private GossipWebVerticle deployWeb(int port) {

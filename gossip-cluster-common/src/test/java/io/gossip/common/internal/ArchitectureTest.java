@@ -64,7 +64,7 @@ class ArchitectureTest {
         classes()
                 .that(use("io.micrometer.."))
                 .should()
-                .haveNameMatching(INTERNAL + "status.ClusterManagerMeters(\\$.*)?")
+                .haveNameMatching(INTERNAL + "status.(ClusterManagerMeters|MeterClaim)(\\$.*)?")
                 .check(CLASSES);
     }
 }

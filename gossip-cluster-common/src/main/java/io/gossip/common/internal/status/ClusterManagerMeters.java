@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -31,9 +32,10 @@ import java.util.function.ToDoubleFunction;
  * get meters of their own, and keep them when the map is emptied. All other maps are summed under {@value #OTHER_MAPS}.
  *
  * <p>An application can bind one registry more than once, for example in every instance of a verticle. The first instance
- * of this class registers the meters. The others stand by, and one of them takes over when the first is closed.
+ * of this class registers the meters. The others stand by, and one of them takes over when the first is closed. Instances on a
+ * composite registry and on one of its parts both register, so each restores the meters that the other has removed.
  *
- * <p>This is the only class of this module that needs Micrometer. It is thread-safe.
+ * <p>In this module, only this class and {@link MeterClaim} need Micrometer. This class is thread-safe.
  */
 public final class ClusterManagerMeters implements AutoCloseable {
     static final int MAX_MAP_NAMES = 50;
@@ -45,12 +47,16 @@ public final class ClusterManagerMeters implements AutoCloseable {
     /** Shared by all instances, so that checking for another instance's meters and registering one's own is atomic. */
     private static final Object REGISTRATION = new Object();
 
+    /** Counts the calls of {@link #close}, so that an update need not search a large registry each time. */
+    private static final AtomicLong CLOSES = new AtomicLong();
+
     private final MeterRegistry registry;
     private final Tags tags;
     private final Supplier<Optional<ClusterManagerStatus>> current;
     private final Supplier<BusUsage> bus;
     private final List<Meter> meters = new ArrayList<>();
     private final Set<String> mapTags = new HashSet<>();
+    private long closesSeen = CLOSES.get();
     private boolean closed;
     private volatile ClusterManagerStatus status =
             new ClusterManagerStatus(List.of(), List.of(), 0, 0, List.of(), List.of(), 0, Map.of());
@@ -72,10 +78,14 @@ public final class ClusterManagerMeters implements AutoCloseable {
     @SuppressWarnings("ReferenceEquality") // maps that have not changed keep their list, which may be long
     public void update(ClusterManagerStatus latest) {
         synchronized (REGISTRATION) {
+            if (closesSeen != CLOSES.get() && !MeterClaim.isEverywhere(registry, UP, tags)) {
+                removeAll();
+            }
+            closesSeen = CLOSES.get();
             if (closed || (meters.isEmpty() && registry.find(UP).tags(tags).meter() != null)) {
                 return;
             }
-            boolean haveMapsChanged = latest.maps() != status.maps();
+            boolean haveMapsChanged = meters.isEmpty() || latest.maps() != status.maps();
             status = latest;
             if (meters.isEmpty()) {
                 registerHealth();
@@ -92,9 +102,15 @@ public final class ClusterManagerMeters implements AutoCloseable {
     public void close() {
         synchronized (REGISTRATION) {
             closed = true;
-            meters.forEach(registry::remove);
-            meters.clear();
+            CLOSES.incrementAndGet();
+            removeAll();
         }
+    }
+
+    private void removeAll() {
+        meters.forEach(registry::remove);
+        meters.clear();
+        mapTags.clear();
     }
 
     private void registerHealth() {

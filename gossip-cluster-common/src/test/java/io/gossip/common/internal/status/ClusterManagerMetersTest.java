@@ -12,12 +12,15 @@ import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterManagerMetersTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
@@ -58,6 +61,24 @@ class ClusterManagerMetersTest {
         assertThat(value("gossip.bus.rejected.messages")).isEqualTo(6);
         assertThat(value("gossip.manager.timeouts", "operation", "write")).isEqualTo(4);
         assertThat(value("gossip.manager.timeouts", "operation", "join")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theSurvivorRestoresMetersThatACompositeRegistryShares(boolean closesComposite) {
+        ClusterManagerMeters outer = new ClusterManagerMeters(
+                new CompositeMeterRegistry().add(registry), "shop", Optional::empty, () -> new BusUsage(800, 6));
+        ClusterManagerStatus status = status(List.of(), List.of(new MapUsage("sessions", 3, 650)));
+        meters.update(status);
+        outer.update(status);
+
+        (closesComposite ? outer : meters).close();
+        (closesComposite ? meters : outer).update(status);
+
+        assertThat(value("gossip.manager.up")).isEqualTo(1);
+        assertThat(value("gossip.map.entries", "map", "sessions")).isEqualTo(3);
+        (closesComposite ? meters : outer).close();
+        assertThat(registry.getMeters()).isEmpty();
     }
 
     @Test

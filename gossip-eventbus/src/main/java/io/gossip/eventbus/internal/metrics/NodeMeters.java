@@ -6,6 +6,7 @@ import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.ClusterManagerMeters;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.Health;
+import io.gossip.common.internal.status.MeterClaim;
 import io.gossip.common.internal.status.Ports;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.core.engine.ClusterAccess;
@@ -58,15 +59,10 @@ public final class NodeMeters {
     private static final double[] QUANTILES = {0.5, 0.95, 1};
     private static final long PERIOD_MILLIS = 1_000;
 
-    /**
-     * The instances that the application has not asked for, until they close. Its monitor makes it atomic to check for another
-     * member's meters and to register one's own.
-     */
-    private static final List<NodeMeters> IMPLICIT = new ArrayList<>();
-
     private final MeterRegistry registry;
     private final GossipNode node;
     private final Tags tags;
+    private final MeterClaim claim;
     private final List<Meter> meters = new ArrayList<>();
     private @Nullable Subscription roundDurations;
     private final ClusterManagerMeters managerMeters;
@@ -116,7 +112,7 @@ public final class NodeMeters {
         }
     }
 
-    private NodeMeters(MeterRegistry registry, GossipNode node, Sample first) {
+    private NodeMeters(MeterRegistry registry, GossipNode node, Sample first, boolean isImplicit) {
         this.registry = registry;
         this.node = node;
         this.tags = Tags.of("cluster", node.clusterId());
@@ -124,6 +120,7 @@ public final class NodeMeters {
                 registry, node.clusterId(), () -> Health.managerSummary(node), () -> BusUsage.of(node));
         this.singletonMeters = new SingletonMeters(registry, tags, node.self());
         this.sample = first;
+        this.claim = new MeterClaim(registry, ROUNDS, tags, isImplicit, this::close);
     }
 
     /**
@@ -140,15 +137,9 @@ public final class NodeMeters {
             MeterRegistry registry,
             boolean isImplicit) {
         return node.withState(sampler).map(first -> {
-            NodeMeters meters = new NodeMeters(registry, node, first);
-            synchronized (IMPLICIT) {
-                if (isImplicit) {
-                    meters.register();
-                    IMPLICIT.add(meters);
-                } else {
-                    IMPLICIT.stream().filter(meters::conflictsWith).findAny().ifPresent(NodeMeters::close);
-                    meters.register();
-                }
+            NodeMeters meters = new NodeMeters(registry, node, first, isImplicit);
+            synchronized (MeterClaim.LOCK) {
+                meters.register();
             }
             TimerHandle timer = TimerHandleFactory.setPeriodic(vertx, PERIOD_MILLIS, tick -> {
                 meters.sampleManager(); // first, because the other calls may throw if the node's loop has ended
@@ -164,12 +155,8 @@ public final class NodeMeters {
         });
     }
 
-    private boolean conflictsWith(NodeMeters other) {
-        return registry.equals(other.registry) && tags.equals(other.tags);
-    }
-
     private void register() {
-        if (registry.find(ROUNDS).tags(tags).meter() != null) {
+        if (!claim.take()) {
             throw new IllegalStateException("the meter registry already has the meters of another member of cluster '"
                     + node.clusterId() + "': give each member a registry of its own");
         }
@@ -182,8 +169,8 @@ public final class NodeMeters {
     }
 
     private void close() {
-        synchronized (IMPLICIT) {
-            IMPLICIT.remove(this);
+        synchronized (MeterClaim.LOCK) {
+            claim.release();
             if (roundDurations != null) {
                 roundDurations.cancel();
             }

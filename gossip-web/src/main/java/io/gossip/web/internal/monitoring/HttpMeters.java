@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.monitoring;
 
+import io.gossip.common.internal.status.MeterClaim;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All web verticles of a member that have the same registry share one instance, so the meters are their sums.
  *
- * <p><b>Threads:</b> thread-safe. Reading a meter takes no lock.
+ * <p><b>Threads:</b> thread-safe. Reading a meter takes no lock. {@link MeterClaim#LOCK} is always taken before this object's monitor.
  */
 public final class HttpMeters implements Shareable {
     private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(HttpMeters.class);
@@ -50,6 +51,7 @@ public final class HttpMeters implements Shareable {
     private final List<IntSupplier> streams = new CopyOnWriteArrayList<>(); // one for each verticle
     private final Map<Kind, LongAdder> requests = new HashMap<>();
     private final List<Meter> meters = new ArrayList<>();
+    private @Nullable MeterClaim claim;
     private @Nullable String clusterId; // set while the meters are registered
 
     private record Owner(MeterRegistry registry, String addressPrefix) implements Shareable {}
@@ -80,7 +82,9 @@ public final class HttpMeters implements Shareable {
     public void release(IntSupplier open) {
         instances.computeIfPresent(owner, (key, shared) -> {
             if (streams.remove(open) && streams.isEmpty()) {
-                unregister();
+                synchronized (MeterClaim.LOCK) {
+                    unregister();
+                }
                 return null;
             }
             return shared;
@@ -99,13 +103,21 @@ public final class HttpMeters implements Shareable {
         count.increment();
     }
 
-    public synchronized void register(String cluster) {
+    /** Registers the meters. {@code isImplicit} is true if the application has not passed the registry. */
+    public void register(String cluster, boolean isImplicit) {
+        synchronized (MeterClaim.LOCK) {
+            claimAndRegister(cluster, isImplicit);
+        }
+    }
+
+    private synchronized void claimAndRegister(String cluster, boolean isImplicit) {
         if (cluster.equals(clusterId) || streams.isEmpty()) {
             return;
         }
         unregister();
         Tags tags = Tags.of("cluster", cluster);
-        if (registry.find(STREAMS).tags(tags).meter() != null) {
+        claim = new MeterClaim(registry, STREAMS, tags, isImplicit, this::unregister);
+        if (!claim.take()) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "HTTP meters not registered: the registry already has them for cluster '" + cluster
@@ -125,6 +137,9 @@ public final class HttpMeters implements Shareable {
     }
 
     private synchronized void unregister() {
+        if (claim != null) {
+            claim.release();
+        }
         clusterId = null;
         meters.forEach(registry::remove);
         meters.clear();
