@@ -125,7 +125,9 @@ final class HttpEvidenceReader {
                         .map(type -> type
                                 + (service.path("sharded").asBoolean()
                                         ? "/" + service.path("shard").asText()
-                                        : "")),
+                                        : ""))
+                        .stream()
+                        .toList(),
                 text(member.path("role")));
     }
 

@@ -65,7 +65,7 @@ final class DiagnosticCheckRunnerTest {
                 Optional.of(SINCE),
                 Optional.of("10.0.0.1:80"),
                 Optional.of(BOTH),
-                Optional.empty(),
+                List.of(),
                 Optional.empty());
     }
 
@@ -247,7 +247,7 @@ final class DiagnosticCheckRunnerTest {
                 two.since(),
                 two.http(),
                 Optional.of(Set.of("v0")),
-                Optional.empty(),
+                List.of(),
                 Optional.empty());
         members.set(1, old);
         peers.clear();
@@ -314,7 +314,7 @@ final class DiagnosticCheckRunnerTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty(),
+                        List.of(),
                         Optional.of(i < 97 ? "lite" : "data")))
                 .toList();
 

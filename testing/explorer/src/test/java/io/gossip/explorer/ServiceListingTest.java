@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -14,6 +15,7 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
@@ -67,6 +69,33 @@ class ServiceListingTest {
             site.sleep(10);
             assertThat(site.list(site.seed).body()).contains(site.address());
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aServiceIsUnservedFromTheLossOfItsProviderUntilTheNextOffer(boolean wasRegistered) {
+        run(site -> {
+            site.simulation.await(site.provider.call(vertx -> wasRegistered
+                    ? ServiceRegistry.create(vertx)
+                            .register("storage", 1, site.address())
+                            .mapEmpty()
+                    : offerShard(vertx)));
+            site.sleep(1);
+            site.provider.kill();
+            site.sleep(60);
+            assertThat(site.findings()).contains("no live member provides storage/1");
+
+            Member next = site.start(site.simulation.addHost("next"));
+            site.simulation.await(next.call(ServiceListingTest::offerShard));
+            site.sleep(5);
+            assertThat(site.findings()).doesNotContain("service_unserved");
+        });
+    }
+
+    private static Future<Void> offerShard(Vertx vertx) {
+        return ServiceRegistry.create(vertx)
+                .offer("storage", 8080, new OfferOptions().setShard(1L))
+                .mapEmpty();
     }
 
     @Test
@@ -199,10 +228,23 @@ class ServiceListingTest {
             return send(seed, HttpMethod.GET, "/storage?wait=60s", last.tag());
         }
 
+        /** Asks a new web verticle of the seed node, because each one caches its findings in real time. */
+        String findings() {
+            GossipWebVerticle web = new GossipWebVerticle(new GossipWebOptions().setPort(0));
+            simulation.await(seed.call(vertx -> vertx.deployVerticle(web)));
+            Response response = simulation.await(send(seed, HttpMethod.GET, web.actualPort(), "/api/v1/findings", ""));
+            assertThat(response.status()).isEqualTo(200);
+            return response.body();
+        }
+
         Future<Response> send(Member member, HttpMethod method, String path, String tag) {
+            return send(member, method, 10_000, "/api/v1/services" + path, tag);
+        }
+
+        Future<Response> send(Member member, HttpMethod method, int port, String uri, String tag) {
             return member.call(vertx -> {
                 HttpClient client = vertx.createHttpClient();
-                return client.request(method, 10_000, "127.0.0.1", "/api/v1/services" + path)
+                return client.request(method, port, "127.0.0.1", uri)
                         .compose(request ->
                                 request.putHeader("If-None-Match", tag).send())
                         .compose(response -> response.body()

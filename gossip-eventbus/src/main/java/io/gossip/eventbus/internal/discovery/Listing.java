@@ -36,6 +36,11 @@ public record Listing(ServiceProvider provider, @Nullable HostPort address, bool
         return List.copyOf(all);
     }
 
+    /** {@return the services of a member's offers} */
+    public static Stream<ServiceInfo> services(MemberPicture member) {
+        return of(member).stream().map(listing -> listing.provider().service());
+    }
+
     static Listing ofServiceKey(NodeIdentity member, ServiceInfo service) {
         return new Listing(new ServiceProvider(member, service), usable(member, service.host()), false, Map.of());
     }

@@ -7,6 +7,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.discovery.Listing;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
@@ -117,9 +118,10 @@ final class MemberSummaryRenderer {
                 member.since(),
                 http(member),
                 protocolVersions(member).map(Set::copyOf),
-                member.service()
+                Listing.services(member)
                         .map(service -> service.type()
-                                + (service.sharded() ? "/" + Long.toUnsignedString(service.shard()) : "")),
+                                + (service.sharded() ? "/" + Long.toUnsignedString(service.shard()) : ""))
+                        .toList(),
                 role(member));
     }
 

@@ -107,7 +107,7 @@ public record Facts(
      * @param since when the owner of the list observed that state; empty if not reported
      * @param http the member's advertised HTTP address
      * @param protocolVersions the protocol versions that it supports; empty if it announces none
-     * @param service the service that it offers, with the shard if it has one
+     * @param services the services that it offers, each with its shard if it has one
      * @param role {@code data} or {@code lite}; empty for a member without shared data, or if not reported
      */
     public record ListedMember(
@@ -116,7 +116,7 @@ public record Facts(
             Optional<Instant> since,
             Optional<String> http,
             Optional<Set<String>> protocolVersions,
-            Optional<String> service,
+            List<String> services,
             Optional<String> role) {
         /** {@return whether the member is live} */
         public boolean isLive() {

@@ -49,8 +49,8 @@ final class NodeRules {
     /** Reports the services and shards whose only providers are dead. */
     private void services() {
         Set<String> unserved = new TreeSet<>();
-        dead(facts.members()).forEach(member -> member.service().ifPresent(unserved::add));
-        facts.live().forEach(member -> member.service().ifPresent(unserved::remove));
+        dead(facts.members()).forEach(member -> member.services().forEach(unserved::add));
+        facts.live().forEach(member -> member.services().forEach(unserved::remove));
         if (!unserved.isEmpty()) {
             add(
                     "service_unserved",

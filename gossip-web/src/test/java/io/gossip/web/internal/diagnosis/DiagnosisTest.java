@@ -50,7 +50,7 @@ class DiagnosisTest {
                 Optional.empty(),
                 Optional.of("10.0.0." + i + ":7380"),
                 Optional.empty(),
-                Optional.of(i < 3 ? "shop" : "jobs"),
+                List.of(i < 3 ? "shop" : "jobs"),
                 Optional.of(i < 3 ? "data" : "lite"));
     }
 
@@ -269,7 +269,7 @@ class DiagnosisTest {
                 Optional.empty(),
                 Optional.of(http),
                 Optional.empty(),
-                Optional.empty(),
+                List.of(),
                 Optional.of("data"));
         GroupStatus group = new GroupStatus("g", null, List.of("m1", "m2"), false, false, 0, NO_QUORUM);
         return Commands.addressRestart(NO_QUORUM, group, members.get(99).identity(), List.of(voter), "https://worker");
