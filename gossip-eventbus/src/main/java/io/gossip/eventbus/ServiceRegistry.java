@@ -119,7 +119,7 @@ public final class ServiceRegistry {
     }
 
     /**
-     * Offers a port like {@link #offer(String, HttpServer, OfferOptions)}, but shuts no server down. An offer that is made outside a
+     * Offers a port like {@link #offer(String, HttpServer, OfferOptions)}, but does not shut down a server. An offer that is made outside a
      * verticle lasts until Vert.x closes.
      *
      * @param port 1 to 65,535
@@ -139,7 +139,7 @@ public final class ServiceRegistry {
     }
 
     /**
-     * Creates a client that sends each request to a provider of a service, unless the request names another host than the default one.
+     * Creates a client that sends each request to a provider of a service, unless the request names a host other than the default.
      * It also serves {@code WebClient.wrap}, vertx-http-proxy and gRPC. Like any Vert.x client, it is thread-safe, should be kept in a
      * field, and is closed with the calling verticle.
      *
@@ -173,7 +173,7 @@ public final class ServiceRegistry {
     }
 
     /**
-     * Sets the member's key {@value ServiceInfo#KEY}, in place of the service that it holds. If an {@link Offer} has the same name and
+     * Sets the member's key {@value ServiceInfo#KEY}, replacing any registered service. If an {@link Offer} has the same name and
      * address, the two are one provider with the options of that offer, and the key is withdrawn and restored with it.
      *
      * @param type one of the node's {@link ServiceTypes}

@@ -121,7 +121,7 @@ public class GossipWebOptions {
     }
 
     /**
-     * {@return the options as JSON} It has the tokens from code in plain text. For {@link #ofProcess}, the additional field
+     * {@return the options as JSON} It contains the tokens that were set in code, in plain text. For {@link #ofProcess}, the additional field
      * {@code ofProcess} has the settings that were read, with the paths of the token files, but not their tokens.
      */
     public JsonObject toJson() {

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the operator has set for the HTTP API of a process. It accompanies the options of {@link GossipWebOptions#ofProcess} through
+ * The operator's settings for the HTTP API of a process. They accompany the options of {@link GossipWebOptions#ofProcess} through
  * setters, copies and JSON, so that the verticle can read the token files, and can tell which protection the code has removed.
- * It has the paths of files, and never their contents. Immutable.
+ * They hold the paths of files, but never their contents. Immutable.
  */
 final class HttpSettings {
     /** The name of these settings in the JSON form of the options. */
@@ -37,7 +37,7 @@ final class HttpSettings {
     private final OptionValueStore http = new OptionValueStore(HttpOptionTable.OPTIONS);
     private final WebSecurityOptions security;
 
-    /** Only for messages. The JSON form lacks them. */
+    /** The origins of the settings, for error messages. The JSON form omits them. */
     private final List<RawSetting> sources;
 
     private HttpSettings(JsonObject httpJson, WebSecurityOptions security, List<RawSetting> sources) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * sends no probes. Failures are stored by address and outlive each server list, because a crash often causes membership
  * changes, and each change creates a new list.
  *
- * <p>Vert.x reports a request that the caller has cancelled as it reports a timeout or a closed connection. Unless it is
+ * <p>Vert.x reports a request that the caller has cancelled in the same way as a timeout or a closed connection. Unless it is
  * an error of the socket, a failure therefore counts only if the server has sent no response since the request began.
  *
  * <p><b>Threads:</b> thread-safe.

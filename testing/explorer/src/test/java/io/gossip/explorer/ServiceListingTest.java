@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an HTTP client learns about a service while its providers and the polled member start, hang and end. */
+/** Tests the HTTP listing of a service while its providers and the polled member start, hang and end. */
 @Tag("slow")
 class ServiceListingTest {
     private static final String NONE = "{\"name\":\"storage\",\"providers\":[]}";

@@ -107,7 +107,7 @@ final class Balancer {
         return candidates.get(Math.floorMod(turn++, candidates.size()));
     }
 
-    /** Says why requests have to wait. */
+    /** Returns the reason why requests have to wait. */
     String obstacle(long now) {
         if (discovery.picture() == null) {
             return "no GossipVerticle with the registry's address prefix has started in this Vert.x instance";

@@ -9,7 +9,7 @@ import io.vertx.core.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client has learned about one provider from its own requests. An <i>attempt</i> is a wait for a connection. Times are in
+ * The state of one provider, as observed through one client's requests. An <i>attempt</i> is a wait for a connection. Times are in
  * nanoseconds.
  *
  * <p><b>Threads:</b> guarded by the {@link RequestQueue}, except for the final fields.
@@ -31,7 +31,7 @@ final class Endpoint {
     private long respondedAt;
     private @Nullable Throwable failure;
 
-    /** For how long requests have waited in vain since the last response. Waits that overlap count once. */
+    /** The time that requests have spent waiting since the last response. Waits that overlap count once. */
     private long silence;
 
     private long silenceCountedUntil;

@@ -102,7 +102,7 @@ final class RequestQueue {
         retry(call, now);
     }
 
-    /** Ends an attempt that has failed through the fault of its request. */
+    /** Ends an attempt that has failed because its request is invalid. */
     synchronized void abandon(Endpoint endpoint) {
         endpoint.endAttempt();
     }
@@ -168,7 +168,7 @@ final class RequestQueue {
         startTicking();
     }
 
-    /** Fails the call if its time is up, and returns whether it has. */
+    /** Fails the call if its time is up, and returns whether it did so. */
     private boolean expire(Call call, long now) {
         if (call.remainingNanos(now) > 0) {
             return false;

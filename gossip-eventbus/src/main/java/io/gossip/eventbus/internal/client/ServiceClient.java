@@ -49,7 +49,7 @@ public final class ServiceClient {
     private static final int DEFAULT_CAPACITY = 10_000;
     private static final long DEFAULT_WAIT_MILLIS = 10_000;
 
-    /** The time for the requests that already have a connection to begin, before that connection takes no more. */
+    /** The delay before a retired connection refuses new requests, so that those already assigned to it can begin. */
     private static final long RETIRE_DELAY_MILLIS = 500;
 
     private final Vertx vertx;
@@ -124,8 +124,8 @@ public final class ServiceClient {
     private void discard(HttpClientRequest request) {
         request.exceptionHandler(expected -> {}).reset();
         if (request.version() == HttpVersion.HTTP_2) {
-            // Vert.x never returns an unsent stream to the pool, so the connection would have one stream less from now
-            // on.
+            // Vert.x never returns an unsent stream to the pool, so the connection would lose that stream
+            // permanently.
             timers.setTimer(RETIRE_DELAY_MILLIS, () -> retire(request.connection()));
         }
     }

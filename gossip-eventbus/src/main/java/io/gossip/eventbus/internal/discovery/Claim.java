@@ -12,12 +12,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One owner's part in an offer. Several claims can have the same key, which then shows the latest one that is listed.
+ * One owner's share of an offer. Several claims can have the same key, which then shows the latest one that is listed.
  *
  * <p><b>Threads:</b> confined to the context of the offers.
  */
 final class Claim {
-    /** What a claim lives as long as: a deployment with all its instances, the Vert.x instance, or a lease. */
+    /** The scope that determines a claim's lifetime: a deployment with all its instances, the Vert.x instance, or a lease. */
     static final class Owner {
         boolean hasEnded;
     }
@@ -35,7 +35,7 @@ final class Claim {
     /** Whether a failed write has been logged, and none has succeeded since. */
     boolean isRefused;
 
-    /** The latest run of the first three steps. A claim that ends while its member stops shares it. */
+    /** The latest withdrawal of the key. It is reused if the claim ends while its member is stopping. */
     Future<Set<NodeIdentity>> unlisted = Future.succeededFuture(Set.of());
 
     /** Null while the claim is active. It completes when no more requests are expected, with the members that did not confirm. */

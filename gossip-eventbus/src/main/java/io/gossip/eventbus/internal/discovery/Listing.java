@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One offer as it stands in a member's keys, whatever the state of that member.
+ * One offer as recorded in a member's keys, regardless of that member's state.
  *
  * @param address the address to connect to; null if the key {@code service} holds none
  */

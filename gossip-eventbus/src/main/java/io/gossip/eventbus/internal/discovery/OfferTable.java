@@ -49,7 +49,7 @@ final class OfferTable {
     /** The owner of all offers that expire. */
     final Claim.Owner leases = new Claim.Owner();
 
-    /** In the order of their creation, until they have passed the third step. */
+    /** The claims in creation order. Each stays until its withdrawal is complete. */
     private final List<Claim> claims = new ArrayList<>();
 
     /** The drains in progress, which an undeployment and a close share. */
@@ -94,7 +94,7 @@ final class OfferTable {
                 .map(claim);
     }
 
-    /** {@return an owner's latest claim to a key} Throws if a lease meets an offer of Java code. */
+    /** {@return an owner's latest claim to a key} Throws if a lease conflicts with an offer from Java code. */
     Optional<Claim> find(GossipNode node, Claim.Owner owner, OfferKey offer) {
         List<Claim> rivals = select(claim -> claim.isAt(node) && claim.hasKeyOf(offer));
         if (owner.equals(leases)
@@ -151,7 +151,7 @@ final class OfferTable {
                 : claim.member.writer.write(node, listed.get(listed.size() - 1).offer, true);
     }
 
-    /** Takes the first three steps, once. */
+    /** Withdraws a claim without shutting its server down. Idempotent. */
     Future<Set<NodeIdentity>> withdraw(Claim claim) {
         Future<Set<NodeIdentity>> begun = claim.withdrawn;
         if (begun != null) {
@@ -166,7 +166,7 @@ final class OfferTable {
         return withdrawn.future();
     }
 
-    /** Takes the first three steps for a member that has given up its node. Its claims stay for the next one. */
+    /** Withdraws the offers of a stopping member, and keeps their claims for the next member. */
     Future<Void> suspend(Offers member, GossipNode node) {
         List<Claim> own = select(claim -> claim.member.equals(member));
         return all(own.stream().map(claim -> claim.isActive() ? unlist(claim, node) : withdraw(claim)));
@@ -199,14 +199,14 @@ final class OfferTable {
                 + ", whose requests may fail. Check those members and the network";
     }
 
-    /** Takes all four steps for the claims of a deployment. */
+    /** Withdraws the claims of a deployment, and shuts their servers down. */
     Future<Void> end(Claim.Owner owner) {
         owner.hasEnded = true;
         drains.values().removeIf(Future::isComplete);
         return drains.computeIfAbsent(owner, first -> drain(select(claim -> claim.owner.equals(owner))));
     }
 
-    /** Takes all four steps for all claims. */
+    /** Withdraws all claims, and shuts their servers down. */
     Future<Void> endAll() {
         List.copyOf(claims).forEach(claim -> end(claim.owner));
         return all(drains.values().stream());
@@ -238,7 +238,7 @@ final class OfferTable {
         return claims.stream().filter(condition).toList();
     }
 
-    /** A stop goes on after a failed step. */
+    /** The shutdown continues after a failed step. */
     private static Future<Void> all(Stream<? extends Future<?>> steps) {
         return Future.join(steps.toList()).<Void>mapEmpty().otherwiseEmpty();
     }

@@ -51,7 +51,7 @@ final class OfferWriter {
                     } else {
                         access.delete(ServiceInfo.KEY);
                         suspended = value;
-                        // A store keeps the deletion. The next start sets a configured service only if it takes it for
+                        // A store keeps the deletion. The next start sets a configured service only if it appears to be
                         // new.
                         node.configure(Collections.singletonMap(ServiceInfo.KEY, null), unchanged -> true);
                     }

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offers of whichever member has an address prefix. Until the first offer, it adds no step to the start or stop of that member.
+ * The offers of the current member at an address prefix. Until the first offer, it adds no step to the start or stop of that member.
  *
  * <p><b>Threads:</b> thread-safe. Futures complete on the caller's context.
  */
@@ -37,7 +37,7 @@ public final class Offers {
     /** An application may deploy its verticles and the member at the same time. */
     private static final long MEMBER_TIMEOUT_MILLIS = 30_000;
 
-    /** A lease concerns an offer that Java code has made. */
+    /** A lease conflicts with an offer that Java code has made. */
     public static final class ConflictException extends IllegalStateException {
         private static final long serialVersionUID = 1;
 

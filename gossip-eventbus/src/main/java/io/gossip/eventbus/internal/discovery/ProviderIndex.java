@@ -70,7 +70,7 @@ public final class ProviderIndex {
         }
     }
 
-    /** Registers the way to a snapshot's index, which is not API. Only {@link ClusterPicture} calls this method. */
+    /** Registers the accessor for a snapshot's index, which is not API. Only {@link ClusterPicture} calls this method. */
     public static void install(Function<ClusterPicture, ProviderIndex> value) {
         accessor = value;
     }

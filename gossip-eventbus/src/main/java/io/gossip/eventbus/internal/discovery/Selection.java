@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The conditions that a provider must all meet. */
+/** A filter for providers, which must meet all of its conditions. */
 public record Selection(List<Map.Entry<String, String>> metadata, List<Long> shards) {
     public static final Selection ALL = new Selection(List.of(), List.of());
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a starting member has its first complete view: a peer has responded, and the members that it named are live and have
- * their keys. A named member may be dead, so that wait has a limit. A member that hears nobody has a complete view only if it is
+ * their keys. A named member may be dead, so that wait has a limit. A member without any response has a complete view only if it is
  * also ready alone. A view stays complete.
  *
  * <p>A peer that makes the first contact may name only itself. So the member also runs one round with a live peer, and waits for the
@@ -66,7 +66,7 @@ public final class FirstView {
         check();
     }
 
-    /** Reviews the view. Call it after each step, when the snapshot has all that the member table has. */
+    /** Checks whether the view is complete. Call it after each step, when the snapshot matches the member table. */
     public void check() {
         if (isClosed || completion().isComplete()) {
             return;
@@ -112,7 +112,7 @@ public final class FirstView {
                 && environment.nanoTime() - answeredNanos < READINESS_LIMIT_NANOS;
     }
 
-    /** Stops the reviews. It can be called from any thread. */
+    /** Stops the checks. It can be called from any thread. */
     public void close() {
         isClosed = true;
         timer.cancel();

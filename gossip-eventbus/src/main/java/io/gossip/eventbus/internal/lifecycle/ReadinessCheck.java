@@ -70,7 +70,7 @@ public final class ReadinessCheck {
         return !otherSeedNodes.isEmpty();
     }
 
-    /** {@return whether the node need not wait for a peer, or no longer} */
+    /** {@return whether the node can be ready without a peer, because it needs none or its wait has timed out} */
     boolean isReadyAlone(long nowNanos) {
         return otherSeedNodes.isEmpty()
                 || (timeoutMillis > 0 && nowNanos - startNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis));

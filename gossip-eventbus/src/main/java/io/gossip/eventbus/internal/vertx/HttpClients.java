@@ -17,7 +17,7 @@ import java.lang.reflect.Proxy;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a wrapper of an {@link HttpClient} needs from the internals of Vert.x. */
+/** Provides the Vert.x internals that a wrapper of an {@link HttpClient} needs. */
 public final class HttpClients {
     private HttpClients() {}
 

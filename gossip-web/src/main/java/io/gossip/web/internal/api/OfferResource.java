@@ -129,6 +129,6 @@ public final class OfferResource {
                 case NOT_TEXT, RESERVED, HARMS_PEERS -> 400;
             };
         }
-        return failure instanceof IllegalArgumentException ? 400 : 503; // as for a key, such as at a stopping node
+        return failure instanceof IllegalArgumentException ? 400 : 503; // 503 if the node is stopping, for example
     }
 }

@@ -22,7 +22,7 @@ import java.util.List;
  * merely not know the providers responds with 503: before its first complete view, and while all providers of the
  * requested service have recently become silent. An unknown name has an empty list, on which a long poll can wait.
  *
- * <p>The index comes from the member's own snapshot, as those two facts do. The view of this context can be older, and
+ * <p>The index comes from the member's own snapshot, which also decides those two cases. The view of this context can be older, and
  * only wakes the long polls.
  *
  * <p><b>Threads:</b> confined to one context.
