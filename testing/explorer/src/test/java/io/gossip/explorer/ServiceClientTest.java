@@ -262,7 +262,8 @@ class ServiceClientTest {
 
             rig.providers(1).get(0).member.host().reject(rig.caller.host(), Port.BUS);
             assertThat(rig.failure(rig.call("/0", 1_000)))
-                    .hasMessageContainingAll("service orders", "1 failing", "refused");
+                    .hasMessageContainingAll("service orders", "1 failing", "refused")
+                    .hasMessageNotContaining("free connection");
         });
     }
 

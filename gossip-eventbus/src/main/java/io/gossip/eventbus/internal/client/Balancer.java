@@ -117,7 +117,7 @@ final class Balancer {
         }
         long failed =
                 candidates.stream().filter(endpoint -> endpoint.isAvoided(now)).count();
-        return "no provider has a free connection (" + failed + " failing, " + (candidates.size() - failed)
+        return "no provider is available (" + failed + " failing, " + (candidates.size() - failed)
                 + " busy or connecting)";
     }
 
