@@ -9,6 +9,7 @@ import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.Offer;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.ServiceRegistry;
@@ -25,6 +26,7 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import java.time.Duration;
@@ -75,6 +77,37 @@ class OfferStopTest {
             assertThat(cluster.millisUntil(stopped)).isLessThan(3_000);
             assertAllSucceed(cluster, calls);
             assertThat(cluster.log()).doesNotContain("Cannot confirm");
+        });
+    }
+
+    @Test
+    void aMemberThatIsUndeployedWithItsProviderServesTheLastRequests() {
+        OfferCluster.run(cluster -> {
+            Member caller = cluster.add();
+            Member provider = cluster.host().startVertx();
+            GossipOptions options = cluster.options(provider.host());
+            cluster.simulation.await(provider.ready());
+            Promise<HttpServerRequest> received = Promise.promise();
+            String main = cluster.call(
+                    provider,
+                    vertx -> vertx.deployVerticle(parent -> vertx.deployVerticle(new GossipVerticle(options))
+                            .compose(id -> vertx.deployVerticle(child -> vertx.createHttpServer()
+                                    .requestHandler(received::complete)
+                                    .listen(8080)
+                                    .compose(server -> registry(provider).offer("orders", server))))));
+            HttpClient orders = cluster.call(
+                    caller, vertx -> Future.succeededFuture(registry(caller).httpClient("orders")));
+            Future<?> response = caller.call(vertx -> orders.request().compose(request -> request.send()));
+            HttpServerRequest last = cluster.simulation.await(received.future());
+
+            Future<Void> undeployed = provider.call(vertx -> vertx.undeploy(main));
+            cluster.sleep(2_000);
+            cluster.offer(caller, "stock", 81, new OfferOptions());
+
+            assertThat(registry(provider).providers("stock")).hasSize(1);
+            cluster.call(provider, vertx -> OfferCluster.service(provider).set("order", "7"));
+            cluster.call(provider, vertx -> last.response().end());
+            assertThat(cluster.millisUntil(Future.all(response, undeployed))).isLessThan(1_000);
         });
     }
 

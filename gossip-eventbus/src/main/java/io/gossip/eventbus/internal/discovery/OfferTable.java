@@ -166,10 +166,15 @@ final class OfferTable {
         return withdrawn.future();
     }
 
-    /** Withdraws the offers of a stopping member, and keeps their claims for the next member. */
+    /**
+     * Withdraws the offers of a stopping member, and keeps their claims for the next member. It also waits for the
+     * deployments that end with the member, because their last requests may need it.
+     */
     Future<Void> suspend(Offers member, GossipNode node) {
         List<Claim> own = select(claim -> claim.member.equals(member));
-        return all(own.stream().map(claim -> claim.isActive() ? unlist(claim, node) : withdraw(claim)));
+        return all(own.stream().map(claim -> claim.isActive() ? unlist(claim, node) : withdraw(claim)))
+                .compose(unlisted ->
+                        all(own.stream().map(claim -> drains.getOrDefault(claim.owner, Future.succeededFuture()))));
     }
 
     private Future<Set<NodeIdentity>> unlist(Claim claim, GossipNode node) {
