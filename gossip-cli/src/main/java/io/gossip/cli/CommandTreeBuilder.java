@@ -138,7 +138,15 @@ public final class CommandTreeBuilder {
         return line;
     }
 
+    private static void addVersion(CommandLine command) {
+        command.getCommandSpec().version(GossipCommand.version());
+        for (CommandLine subcommand : command.getSubcommands().values()) {
+            addVersion(subcommand);
+        }
+    }
+
     private static CommandLine configure(CommandLine root, CommandStreams streams) {
+        addVersion(root);
         return OptionValueConverters.register(root)
                 // A value may start with @, so argument files are disabled.
                 .setExpandAtFiles(false)

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -19,11 +18,7 @@ import picocli.CommandLine.Spec;
 /**
  * The root command. Without a subcommand it acts as {@code gossip node}, or with {@code --demo} as {@code gossip demo}.
  */
-@Command(
-        name = "gossip",
-        header = GossipCommand.HELP,
-        mixinStandardHelpOptions = true,
-        versionProvider = GossipCommand.Version.class)
+@Command(name = "gossip", header = GossipCommand.HELP, mixinStandardHelpOptions = true)
 public final class GossipCommand implements Callable<Integer> {
     /** The whole help, which fits on a terminal of 24 lines. */
     static final String HELP = """
@@ -88,12 +83,5 @@ public final class GossipCommand implements Callable<Integer> {
     static String version() {
         String version = Main.class.getPackage().getImplementationVersion();
         return "gossip " + (version == null ? "(not packaged)" : version);
-    }
-
-    static final class Version implements IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            return new String[] {version()};
-        }
     }
 }

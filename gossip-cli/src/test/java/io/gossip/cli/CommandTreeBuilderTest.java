@@ -44,6 +44,12 @@ final class CommandTreeBuilderTest {
         assertThat(CommandResult.of("help", command)).isEqualTo(run);
     }
 
+    @ParameterizedTest
+    @CsvSource({"node -V", "members --version", "secret status -V", "generate-completion -V", "--demo -V"})
+    void aCommandPrintsTheVersionThatItsHelpOffers(String arguments) {
+        assertThat(CommandResult.of(arguments.split(" "))).isEqualTo(CommandResult.of("--version"));
+    }
+
     private static CommandLine tree() {
         return CommandTreeBuilder.create(new CommandStreams(System.in, System.out, System.err));
     }
