@@ -7,10 +7,15 @@
 # An archive fits one jar and one JDK, so it cannot be shipped, and its name identifies both. It lies beside the jar, or else in the
 # user's cache. The JVM executes it unchecked, so it counts only if nobody but this user and root could have written it.
 
+# A truncated archive crashes the JVM, so this text is appended to a complete one. The JVM does not read it.
+ARCHIVE_END='end of the archive'
+
 # Whether a file or directory, and all directories above it, are safe from other users. A sticky directory, such as /tmp, may be
 # above it, because nobody can replace another's files there. The path must be absolute, without symbolic links.
+# Sets "unsafe" to the paths that are not safe.
 is_protected() { # PATH
-    local path=$1 paths=(/) unsafe
+    local path=$1 paths=(/)
+    unsafe=""
     [[ $path == /* && -e $path && ! -k $path ]] || return 1
     while [[ -n $path ]]; do
         paths+=("$path")
@@ -43,8 +48,11 @@ accept_archive() { # FILE
     [[ -r $1 && -s $1 && $1 != *:* ]] && is_protected "$1" && archive=$1
 }
 
+is_complete() { [[ -f $1 && $(tail -c ${#ARCHIVE_END} "$1") == "$ARCHIVE_END" ]]; } 2>/dev/null # FILE
+
 # Sets "archive" to a usable file that is called "archive_name".
 find_archive() { # JAR
-    local cache
-    accept_archive "${1%/*}/$archive_name" || { cache=$(cache_directory) && accept_archive "$cache/$archive_name"; }
+    local file=${1%/*}/$archive_name
+    is_complete "$file" && accept_archive "$file" && return 0
+    file=$(cache_directory)/$archive_name && is_complete "$file" && accept_archive "$file"
 }

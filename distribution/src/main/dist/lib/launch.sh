@@ -72,23 +72,27 @@ use_utf8() {
     [[ $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8
 }
 
-# The job keeps none of the caller's pipes or locks open, and is no child of the JVM.
+# The job keeps none of the caller's pipes or locks open, and is no child of the JVM. In a process group of its own, it outlives
+# the terminal. Its arguments do not name the jar, by which scripts look for a running member.
 archive_in_background() ( # JAR
+    set +f -m
+    [[ -e /dev/fd/0 ]] || exit 0
     for descriptor in /dev/fd/*; do
         eval "exec ${descriptor##*/}>&-"
     done
-    nice -n 19 "${BASH_SOURCE[0]%/*/*}/bin/gossip-archive" --automatic "$1" </dev/null >/dev/null 2>&1 &
+    CLASSPATH=$1 nice -n 19 "${BASH_SOURCE[0]%/*/*}/bin/gossip-archive" --automatic </dev/null >/dev/null 2>&1 &
 )
 
 # Adds the class archive to "jvm_options". If there is none, it is written for later starts.
-use_archive() { # JAR
+use_archive() { # JAR COMMAND
     local archive="" archive_name all=" ${JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
     # The user manages the archive, may do so in a file, or has chosen a layout of objects that it would not fit.
     local own='SharedArchive|ArchiveClasses|-XX:AOT|-Xshare:(off|dump)' unfit=' @|OptionsFile|UseZGC|UseCompressed|CompactObject|-Xshare:on'
     [[ ! $all =~ $own ]] || return 0
     if [[ ! $all =~ $unfit ]] && name_archive "$java" "$1" && ! find_archive "$1"; then
-        # The first process of a container has no later start.
-        [[ $all == *-Xshare:auto* || $$ == 1 ]] || archive_in_background "$1"
+        # The first process of a container has no later start. Packaging scripts run these commands, and then copy the installation.
+        local packaging='^(--version|-V|--help|-h|help|generate-completion)$'
+        [[ $all == *-Xshare:auto* || $$ == 1 || $2 =~ $packaging ]] || archive_in_background "$1" || true
     fi
     # An archive that an administrator has made with -XX:ArchiveClassesAtExit.
     [[ -n $archive || ! ${1%.jar}.jsa -nt $1 ]] || accept_archive "${1%.jar}.jsa" || true
@@ -102,7 +106,7 @@ launch() { # JAR ARGUMENT...
     shift
     choose_jvm_options "${1:-}"
     use_utf8
-    use_archive "$jar"
+    use_archive "$jar" "${1:-}"
 
     # A shell starts background jobs with SIGINT ignored, and the JVM would inherit that.
     if env --default-signal=INT true 2>/dev/null; then

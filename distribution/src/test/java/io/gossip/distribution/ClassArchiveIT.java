@@ -48,8 +48,11 @@ class ClassArchiveIT {
         SourceTree.run(List.of("tar", "-xzf", SourceTree.property("gossip.tarball"), "-C", directory.toString()));
         shell("mv gossip-* app; chmod -R go-w app");
 
-        assertThat(shell("for i in 1 2 3; do GOSSIP_DATA_DIR=$PWD/data app/bin/gossip --version & done; wait"))
-                .isEqualTo(("gossip " + SourceTree.version() + "\n").repeat(3));
+        // A terminal that closes, or the command timeout, signals the whole process group.
+        assertThat(shell("""
+                GOSSIP_DATA_DIR=$PWD/data setsid -w bash -c '
+                    for i in 1 2 3; do app/bin/gossip node --version & done
+                    wait; trap "" TERM; kill -- -$$'""")).isEqualTo(("gossip " + SourceTree.version() + "\n").repeat(3));
 
         shell("until [[ -f $(echo app/lib/gossip-*) ]]; do ((SECONDS < 800)); sleep 0.2; done");
     }
@@ -90,7 +93,7 @@ class ClassArchiveIT {
         try {
             assertThat(usesArchive(asUser)).isFalse();
             assertThatThrownBy(() -> shell(asUser + "app/bin/gossip-archive"))
-                    .hasMessageContaining("can hold the class archive");
+                    .hasMessageContainingAll("can hold the class archive", "You cannot write to");
 
             shell("chmod u+w .; mkdir cache; chown $(" + asUser + "id -u) cache");
 
@@ -99,6 +102,71 @@ class ClassArchiveIT {
         } finally {
             shell("chmod u+w . app/lib; rm -rf cache; mv *.jsa app/lib");
         }
+    }
+
+    @Test
+    void namesWhatPreventsAnArchive() {
+        shell("chmod g+w app");
+        try {
+            assertThatThrownBy(() -> shell("env -u HOME -u XDG_CACHE_HOME app/bin/gossip-archive"))
+                    .hasMessageContainingAll(
+                            "could change " + shell("realpath app").strip() + ".", "nor HOME");
+        } finally {
+            shell("chmod g-w app");
+        }
+    }
+
+    @Test
+    void ignoresAndReplacesATruncatedArchive() {
+        shell("truncate -s 20000000 app/lib/*.jsa");
+
+        assertThat(shell("JAVA_OPTS=-Xshare:auto app/bin/gossip --version 2>&1"))
+                .hasLineCount(1);
+
+        shell("app/bin/gossip-archive");
+        assertThat(usesArchive("")).isTrue();
+    }
+
+    @Test
+    void aTerminatedTrainingRunLeavesNoArchive() {
+        shell("""
+                mkdir stopped
+                app/bin/gossip-archive app/lib/gossip.jar stopped/archive &
+                until grep -qs io/vertx/ext/web/Router stopped/*/classes; do kill -0 $!; sleep 0.05; done
+                kill $(</proc/$!/task/$!/children)
+                ! wait $!""");
+
+        assertThat(directory.resolve("stopped")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--version", "--help", "generate-completion"})
+    void theCommandsOfAPackagingScriptStartNoJob(String command) {
+        String trace = shell("""
+                cd "$(mktemp -d -p .)"
+                cp -al ../app/bin ../app/lib .
+                rm lib/*.jsa
+                bash -x bin/gossip 2>&1 >/dev/null\s""" + command);
+
+        assertThat(trace).contains("find_archive").doesNotContain("archive_in_background");
+    }
+
+    /** The job is replaced by one that reports what it has inherited. */
+    @ParameterizedTest
+    @CsvSource({"true", "set -f; export SHELLOPTS"})
+    void theBackgroundJobHoldsNoPipeOrLockAndDoesNotLookLikeAMember(String shellOptions) {
+        String job = shell("""
+                cd "$(mktemp -d -p .)"
+                cp -al ../app/bin ../app/lib .
+                rm lib/*.jsa bin/gossip-archive
+                mkfifo report
+                printf '#!/bin/bash\\n(echo "$@"; ls -l /proc/$$/fd/) >report; exit\\n' >bin/gossip-archive
+                chmod +x bin/gossip-archive
+                """ + shellOptions + """
+                ; bin/gossip node --version 3>&1 10>&1 200>held
+                cat report""");
+
+        assertThat(job).contains("--automatic", "/dev/null").doesNotContain("pipe:", "/held", "gossip.jar");
     }
 
     /** The JVM itself compares only the size and the time. The changed byte is the creator's version in the last entry of the index. */

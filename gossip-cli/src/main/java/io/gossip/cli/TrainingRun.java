@@ -26,7 +26,7 @@ public final class TrainingRun {
 
     private TrainingRun() {}
 
-    /** Exits with status 0 if everything has run. */
+    /** If everything has run, says so to the script and exits with status 0. */
     public static void main(String[] args) throws IOException {
         // A member's shutdown hook would turn a failure into status 0.
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> abort(failure.toString()));
@@ -42,6 +42,7 @@ public final class TrainingRun {
             run(streams, command + " --timeout=5m --url=" + first.url());
         }
         List.of("--help", "node --help", "config").forEach(command -> run(streams, command));
+        streams.line("The training run is complete.");
         Main.main(new String[] {"--version"});
     }
 
