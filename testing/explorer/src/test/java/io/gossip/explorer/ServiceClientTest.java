@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link ServiceRegistry#httpClient} under faults, on separate hosts with the recommended defaults. */
 @Tag("slow")
@@ -56,6 +58,36 @@ class ServiceClientTest {
             Provider provider = rig.provider();
 
             assertThat(rig.simulation.await(first)).isEqualTo(provider.name());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"close", "shutdown", "undeploy", "stop"})
+    void closesWhileItStillConnectsToALostProvider(String way) {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            String deployment = rig.simulation.await(rig.caller.call(vertx -> vertx.deployVerticle(context -> {
+                if (way.equals("undeploy")) {
+                    rig.client = rig.services.httpClient("orders");
+                }
+                return Future.succeededFuture();
+            })));
+            Provider provider = rig.providers(1).get(0);
+            rig.responders(1);
+            provider.member.host().powerOff();
+            rig.load(2, 1, 5_000);
+            rig.sleep(2_500);
+
+            Future<Void> closed = switch (way) {
+                case "close" -> rig.caller.call(vertx -> rig.client.close());
+                case "shutdown" -> rig.caller.call(vertx -> rig.client.shutdown(1, TimeUnit.SECONDS));
+                case "undeploy" -> rig.caller.call(vertx -> vertx.undeploy(deployment));
+                default -> rig.caller.stop();
+            };
+
+            rig.sleep(10_000);
+            assertThat(closed.succeeded())
+                    .as("%s%n%s", closed, rig.simulation.timeline())
+                    .isTrue();
         });
     }
 

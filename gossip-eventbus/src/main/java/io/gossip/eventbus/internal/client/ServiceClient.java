@@ -10,7 +10,6 @@ import io.gossip.eventbus.internal.discovery.Selection;
 import io.gossip.eventbus.internal.vertx.HttpClients;
 import io.gossip.eventbus.internal.vertx.LastingContext;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.internal.timer.TimerScheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -54,7 +53,7 @@ public final class ServiceClient {
 
     private final Vertx vertx;
     private final Environment environment;
-    private final TimerScheduler timers;
+    private final LastingContext timers;
     private final String defaultHost;
     private final HttpClient plain;
     private final RequestQueue queue;
@@ -81,7 +80,8 @@ public final class ServiceClient {
             Discovery discovery, String name, Selection selection, HttpClientOptions options, PoolOptions pool) {
         ServiceClient client =
                 new ServiceClient(discovery, Objects.requireNonNull(name, "name"), selection, options, pool);
-        return HttpClients.intercept(client.plain, client::request, client.queue::close);
+        return HttpClients.intercept(
+                client.plain, options.isShared(), client.timers, client::request, client.queue::close);
     }
 
     private Future<HttpClientRequest> request(RequestOptions options) {

@@ -14,11 +14,16 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the Vert.x internals that a wrapper of an {@link HttpClient} needs. */
 public final class HttpClients {
+    /** That of {@link HttpClient#shutdown()}. */
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
+
     private HttpClients() {}
 
     /**
@@ -29,15 +34,19 @@ public final class HttpClients {
      *     closes when it becomes unreachable
      */
     public static HttpClient intercept(
-            HttpClient plain, Function<RequestOptions, Future<HttpClientRequest>> requests, Runnable onClose) {
-        ((HttpClientInternal) plain).closeFuture().onComplete(closed -> onClose.run());
+            HttpClient plain,
+            boolean isShared,
+            LastingContext timers,
+            Function<RequestOptions, Future<HttpClientRequest>> requests,
+            Runnable onClose) {
+        ClientClose close = new ClientClose(timers, ((HttpClientInternal) plain).closeFuture(), isShared, onClose);
         InvocationHandler handler = (self, method, arguments) -> switch (method.getName()) {
             case "request" ->
                 method.isDefault()
                         ? InvocationHandler.invokeDefault(self, method, arguments)
                         : requests.apply((RequestOptions) arguments[0]);
             case "close", "shutdown" -> {
-                onClose.run();
+                close.begin(grace(method, arguments));
                 yield invoke(plain, method, arguments);
             }
             case "equals" -> self == arguments[0];
@@ -48,6 +57,17 @@ public final class HttpClients {
         };
         return (HttpClient) Proxy.newProxyInstance(
                 HttpClient.class.getClassLoader(), new Class<?>[] {HttpClientInternal.class}, handler);
+    }
+
+    private static Duration grace(Method method, Object[] arguments) {
+        if (method.getName().equals("close")) {
+            return Duration.ZERO;
+        }
+        return switch (method.getParameterCount()) {
+            case 0 -> DEFAULT_GRACE;
+            case 1 -> (Duration) arguments[0];
+            default -> Duration.ofMillis(((TimeUnit) arguments[1]).toMillis((Long) arguments[0]));
+        };
     }
 
     private static @Nullable Object invoke(HttpClient plain, Method method, Object[] arguments) throws Throwable {
