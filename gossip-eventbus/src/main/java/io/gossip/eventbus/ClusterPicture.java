@@ -13,6 +13,7 @@ import io.gossip.core.ownership.Rendezvous;
 import io.gossip.eventbus.internal.discovery.Listing;
 import io.gossip.eventbus.internal.discovery.ProviderIndex;
 import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.inprocess.Epoch;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.json.SnapshotJsonWriter;
 import io.gossip.eventbus.internal.snapshot.ImmutableSortedMemberTable;
@@ -39,8 +40,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterPicture {
     static {
         ProviderIndex.install(ClusterPicture::index);
+        Epoch.install(picture -> picture.epoch);
     }
 
+    private final long epoch;
     private final long sequence;
     private final String clusterId;
     private final NodeIdentity self;
@@ -52,12 +55,14 @@ public final class ClusterPicture {
     private volatile @Nullable ProviderIndex index;
 
     ClusterPicture(
+            long epoch,
             long sequence,
             String clusterId,
             NodeIdentity self,
             ImmutableSortedMemberTable members,
             List<GossipAddress> seedAddresses,
             List<String> requiredKeys) {
+        this.epoch = epoch;
         this.sequence = sequence;
         this.clusterId = clusterId;
         this.self = self;
@@ -97,6 +102,7 @@ public final class ClusterPicture {
         List<MemberPicture> members = new ArrayList<>(snapshot.members().size());
         snapshot.members().forEach(member -> members.add(MemberPicture.of(member, since.apply(member.identity()))));
         return new ClusterPicture(
+                snapshot.self().generation(),
                 sequence,
                 snapshot.clusterId(),
                 snapshot.self(),
@@ -117,6 +123,7 @@ public final class ClusterPicture {
                         requiredKeys,
                         identity ->
                                 member(identity).flatMap(MemberPicture::since).orElse(null))
+                .inEpoch(epoch)
                 .withPauses(fresh ->
                         member(fresh.identity()).map(MemberPicture::pause).orElse(Pause.NONE));
     }
@@ -329,10 +336,12 @@ public final class ClusterPicture {
      * @throws IllegalArgumentException if a field is missing or malformed
      */
     public static ClusterPicture fromJson(JsonObject json) {
+        NodeIdentity self = JsonFieldCodec.identity(JsonFieldCodec.object(json, "self"));
         return new ClusterPicture(
+                self.generation(),
                 JsonFieldCodec.unsigned(json, "sequence"),
                 JsonFieldCodec.text(json, "cluster_id"),
-                JsonFieldCodec.identity(JsonFieldCodec.object(json, "self")),
+                self,
                 ImmutableSortedMemberTable.of(JsonFieldCodec.array(json, "members", MemberPicture::fromJson)),
                 JsonFieldCodec.texts(json, "seed_addrs").stream()
                         .map(GossipAddress::parse)
@@ -345,8 +354,12 @@ public final class ClusterPicture {
         return clusterId + " #" + Long.toUnsignedString(sequence) + " " + members;
     }
 
+    ClusterPicture inEpoch(long value) {
+        return new ClusterPicture(value, sequence, clusterId, self, members, seedAddresses, requiredKeys);
+    }
+
     private ClusterPicture next(long newSequence, ImmutableSortedMemberTable newMembers) {
-        return new ClusterPicture(newSequence, clusterId, self, newMembers, seedAddresses, requiredKeys);
+        return new ClusterPicture(epoch, newSequence, clusterId, self, newMembers, seedAddresses, requiredKeys);
     }
 
     private ImmutableSortedMemberTable membersAfter(MembersPublication change) {

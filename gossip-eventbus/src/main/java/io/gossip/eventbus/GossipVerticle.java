@@ -5,6 +5,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.discovery.Discovery;
+import io.gossip.eventbus.internal.inprocess.Epoch;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
@@ -462,10 +463,14 @@ public class GossipVerticle extends VerticleBase {
                             Instant now = Instant.now();
                             member.snapshots()
                                     .reset(ClusterPicture.of(
-                                            publisher.sequence(),
-                                            snapshot,
-                                            options.getRequiredKeys(),
-                                            identity -> now));
+                                                    publisher.sequence(),
+                                                    snapshot,
+                                                    options.getRequiredKeys(),
+                                                    identity -> now)
+                                            .inEpoch(Epoch.next(
+                                                    vertx,
+                                                    addresses,
+                                                    node.self().generation())));
                             serving.firstView().begin(ownsNode);
                         },
                         publisher,
