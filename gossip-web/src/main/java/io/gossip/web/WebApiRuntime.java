@@ -9,6 +9,7 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.eventbus.internal.lifecycle.HttpServers;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.web.internal.api.BackupDownloadResource;
 import io.gossip.web.internal.api.ChitchatReadRoutes;
 import io.gossip.web.internal.api.ChitchatWriteRoutes;
@@ -72,6 +73,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -129,15 +131,15 @@ final class WebApiRuntime implements LocalNodeViewListener {
         accessPolicy = policy;
         constraints = integration.constraints();
         GossipService service = GossipService.create(vertx, options.getAddressPrefix());
-        CachedNodeQuery<NodeStatus> statuses = new CachedNodeQuery<>(service::status, STATUS_MAX_AGE, System::nanoTime);
+        LongSupplier clock = Environment.of(vertx)::nanoTime;
+        CachedNodeQuery<NodeStatus> statuses = new CachedNodeQuery<>(service::status, STATUS_MAX_AGE, clock);
         Duration interval = Duration.ofMillis(options.getGossipIntervalMillis());
-        heartbeats =
-                new CachedNodeQuery<>(() -> service.snapshot().map(HeartbeatSnapshot::new), interval, System::nanoTime);
+        heartbeats = new CachedNodeQuery<>(() -> service.snapshot().map(HeartbeatSnapshot::new), interval, clock);
         longPolls = new LongPollRegistry(vertx, FileDescriptorBudget.longConnections(options.getMaxHeldAnswers()));
         writers = new SlowClientEvictingBodySender(vertx);
         streams = new EventStreamBroadcaster(
                 vertx, FileDescriptorBudget.longConnections(options.getMaxEventStreams()), options.getEventLogBytes());
-        cluster = new LocalNodeViewTracker(vertx, options.getAddressPrefix(), service, interval, System::nanoTime)
+        cluster = new LocalNodeViewTracker(vertx, options.getAddressPrefix(), service, interval, clock)
                 .addListener(longPolls)
                 .addListener(streams)
                 .addListener(this);
@@ -169,9 +171,8 @@ final class WebApiRuntime implements LocalNodeViewListener {
         new NodeStatusResource(statuses, cluster, constraints.maxDatagramBytes(), System::currentTimeMillis)
                 .addTo(resources);
         new FailureDetectorStatusResource(vertx, statuses).addTo(resources);
-        new EventBusTopologyResource(new CachedNodeQuery<>(service::bus, STATUS_MAX_AGE, System::nanoTime))
-                .addTo(resources);
-        new MapStatusResource(new CachedNodeQuery<>(service::clusterManagerStatus, STATUS_MAX_AGE, System::nanoTime))
+        new EventBusTopologyResource(new CachedNodeQuery<>(service::bus, STATUS_MAX_AGE, clock)).addTo(resources);
+        new MapStatusResource(new CachedNodeQuery<>(service::clusterManagerStatus, STATUS_MAX_AGE, clock))
                 .addTo(resources);
         new LeaveResource(service, integration.afterLeave()).addTo(resources);
         new ConfigReloadResource(integration.reloader()).addTo(resources);
@@ -188,18 +189,16 @@ final class WebApiRuntime implements LocalNodeViewListener {
                         cluster,
                         constraints.maxDatagramBytes(),
                         STATUS_MAX_AGE,
-                        System::nanoTime)
+                        clock)
                 .addTo(resources);
-        CachedNodeQuery<Optional<GroupStatus>> groups =
-                new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, System::nanoTime);
+        CachedNodeQuery<Optional<GroupStatus>> groups = new CachedNodeQuery<>(service::group, STATUS_MAX_AGE, clock);
         health.addGroupTo(resources, groups);
         StorageAccess storage = new StorageAccess(vertx, options.getAddressPrefix());
         new RaftGroupResources(service, cluster, groups, storage).addTo(resources);
         downloads = new BackupDownloadResource(vertx, storage);
         downloads.addTo(resources);
         new ConsistentDataResources(service).addTo(resources);
-        new SingletonsResource(new CachedNodeQuery<>(service::singletons, STATUS_MAX_AGE, System::nanoTime))
-                .addTo(resources);
+        new SingletonsResource(new CachedNodeQuery<>(service::singletons, STATUS_MAX_AGE, clock)).addTo(resources);
         if (has(Feature.METRICS)) {
             new PrometheusMetricsResource(vertx, integration.exposed()).addTo(resources);
         }
