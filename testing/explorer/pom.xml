@@ -35,7 +35,6 @@
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-web</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>

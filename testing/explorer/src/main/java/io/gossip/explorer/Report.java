@@ -5,11 +5,13 @@ import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Trait;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The result of one run, as a search needs it. It travels between JVMs as one line of JSON.
@@ -25,6 +27,9 @@ record Report(
     /** The name under which a run is reported that did not reach its verdicts, for example because a task blocked. */
     static final String ABORTED = "ABORTED";
 
+    /** Vert.x draws these at random, so they would make the reports of equal runs differ. */
+    private static final Pattern REPLY_ADDRESS = Pattern.compile("__vertx\\.reply\\.[0-9a-f-]+");
+
     /** Runs the random scenario of a seed. */
     static Report of(long randomSeed) {
         return of(RandomScenario.of(randomSeed));
@@ -39,10 +44,16 @@ record Report(
             return aborted(randomSeed, failure);
         }
         Map<String, Long> counts = Summary.count(outcome);
+        if (scenario.has(Trait.VERTICLES)) {
+            counts.put(scenario.has(Trait.NO_MANAGER) ? Summary.ALONE : Summary.BESIDE_MANAGER, 1L);
+        }
         Map<String, String> violations = new TreeMap<>();
         outcome.violated()
-                .forEach(checker ->
-                        violations.put(checker.name(), outcome.verdict(checker).toString()));
+                .forEach(checker -> violations.put(
+                        checker.name(),
+                        REPLY_ADDRESS
+                                .matcher(outcome.verdict(checker).toString())
+                                .replaceAll("__vertx.reply")));
         return new Report(randomSeed, outcome.trace(), (long) outcome.history().ended, counts, violations);
     }
 

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMillis;
 
 import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Trait;
+import io.gossip.explorer.scenario.Verticles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,12 +24,12 @@ import java.util.stream.LongStream;
 record Search(Duration duration, long firstSeed, Map<String, String> options) {
     static final String USAGE =
             "Usage: .ci/explore MINUTES [FIRST_SEED] [--seeds=COUNT] [--skip=SEED,...] [--jobs=COUNT] [--disks]"
-                    + " [--harsh] [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
+                    + " [--verticles] [--no-verticles] [--harsh] [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
 
     private static final int MIN_SEEDS_FOR_COVERAGE = 100;
     private static final String SEED = "-?[0-9]{1,18}";
     private static final String OPTION = "--(seeds=[1-9][0-9]{0,8}|jobs=[1-9][0-9]{0,2}|skip=(" + SEED + "(," + SEED
-            + ")*+)?|disks|harsh|fail-fast|no-shrink|verbose)";
+            + ")*+)?|disks|verticles|no-verticles|harsh|fail-fast|no-shrink|verbose)";
 
     /** {@return the search; empty if the arguments are wrong} */
     static Optional<Search> parse(List<String> arguments, long defaultSeed) {
@@ -45,7 +46,10 @@ record Search(Duration duration, long firstSeed, Map<String, String> options) {
         if (numbers.size() == 1) {
             numbers.add(Long.toString(defaultSeed));
         }
-        if (numbers.size() != 2
+        boolean selectsNothing = options.containsKey("--verticles")
+                && (options.containsKey("--disks") || options.containsKey("--no-verticles"));
+        if (selectsNothing
+                || numbers.size() != 2
                 || !numbers.get(0).matches("[0-9]{1,5}(\\.[0-9]+)?")
                 || !numbers.get(1).matches(SEED)) {
             return Optional.empty();
@@ -61,7 +65,10 @@ record Search(Duration duration, long firstSeed, Map<String, String> options) {
 
     LongStream seeds() {
         List<String> skipped = List.of(options.getOrDefault("--skip", "").split(",", -1));
-        return LongStream.iterate(firstSeed, seed -> seed + 1)
+        boolean onlyVerticles = options.containsKey("--verticles");
+        return LongStream.iterate(
+                        onlyVerticles ? Math.max(firstSeed, Verticles.FIRST_SEED) : firstSeed, seed -> seed + 1)
+                .filter(seed -> Verticles.runAt(seed) ? !options.containsKey("--no-verticles") : !onlyVerticles)
                 .filter(seed -> !skipped.contains(Long.toString(seed)))
                 .filter(seed -> !options.containsKey("--disks")
                         || RandomScenario.of(seed).has(Trait.DISKS))

@@ -27,6 +27,8 @@ final class Summary {
     private static final int MIN_JUDGED_PERCENT = 80;
 
     static final String ORDINARY = "ordinary";
+    static final String ALONE = "without a cluster manager";
+    static final String BESIDE_MANAGER = "beside a cluster manager";
     static final String READS = "session reads";
     static final String EXEMPT = " exempt";
     private static final String OPERATIONS = "success of operations";
@@ -59,6 +61,9 @@ final class Summary {
                 counts.put(name + SCENARIOS, 1L);
             });
         });
+        if (outcome.history().recovery == null) {
+            return counts;
+        }
         countJudged(
                 outcome,
                 counts,
@@ -107,9 +112,12 @@ final class Summary {
         return failingSeeds;
     }
 
-    /** {@return the checkers that had nothing to check in any scenario} */
+    /** {@return the checkers that had nothing to check in any scenario of their kind} */
     List<Checker> idleCheckers() {
+        long verticles = total(ALONE) + total(BESIDE_MANAGER);
         return Stream.of(Checker.values())
+                .filter(checker ->
+                        (verticles > 0 && checker.judges(true)) || (verticles < scenarios && checker.judges(false)))
                 .filter(checker -> total(checker.name()) == 0)
                 .toList();
     }
@@ -168,10 +176,11 @@ final class Summary {
     String totals() {
         return String.format(
                 Locale.ROOT,
-                "%.1f virtual hours in %d scenarios (%d ordinary)",
+                "%.1f virtual hours in %d scenarios (%d ordinary, %d with verticles)",
                 virtualMillis / 3.6e6,
                 scenarios,
-                total(ORDINARY));
+                total(ORDINARY),
+                total(ALONE) + total(BESIDE_MANAGER));
     }
 
     @Override
@@ -187,7 +196,7 @@ final class Summary {
                 + table("Cases that were judged", Stream.of(Checker.values()).map(Checker::name), Summary::share)
                 + table("Judged before the final healing", Stream.of(READS, OPERATIONS), Summary::share)
                 + table("Forgiven harm (cases in scenarios)", pardons, Summary::spread)
-                + totals() + "\n"
+                + table("Scenarios with verticles", Stream.of(ALONE, BESIDE_MANAGER), Summary::number) + totals() + "\n"
                 + (scenarios - failed) + " passed, " + failed + " failed";
     }
 }

@@ -36,6 +36,7 @@ class ExploreTest {
                 "1 --jobs=0",
                 "1 --seeds=",
                 "1 --skip=x",
+                "1 --verticles --disks",
                 "--verbose",
                 "1 99999999999999999999"
             })

@@ -14,6 +14,7 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
+import io.gossip.explorer.verticles.Mirror;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;

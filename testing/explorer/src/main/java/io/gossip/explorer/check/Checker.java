@@ -4,6 +4,7 @@ package io.gossip.explorer.check;
 import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
+import java.util.EnumSet;
 
 /** The rules that every run must keep. */
 public enum Checker {
@@ -64,6 +65,23 @@ public enum Checker {
     /** No exception escapes from a task of a member, and no member logs a bug of its own. */
     EXCEPTIONS,
 
+    // These rules judge the scenarios with verticles.
+
+    /** A table that is built only from publications or a view's events equals its member's state, and so do the registry's lookups and watches. */
+    SUBSCRIBERS,
+    /** A long poll is held until its data changes, and the poller then has its member's state, also across restarts. */
+    LONG_POLLS,
+    /** A reader that resumes the event stream gets each event once and in order, or a reset that has a cause, and has its member's state. */
+    EVENT_STREAMS,
+    /** A member lists exactly the healthy offers of the members that it reaches, and those of all members after the healing. */
+    PROVIDERS,
+    /** A call to a service is handled at most once: once if it succeeds, and never if it is reported as not sent. */
+    CALL_HANDLING,
+    /** A call ends within its timeout, and fails only for a reason that the guide names. */
+    CALL_FAILURES,
+    /** Calls go in turn to the selected providers that are not paused, or else to paused or silent ones, and do not wait if those work. */
+    CALL_ROUTING,
+
     // The remaining rules are the invariants of the protocols.
 
     /** A bootstrap keeps the rules of Paxos, and starts only voters that a majority of the expected members has accepted. */
@@ -116,7 +134,12 @@ public enum Checker {
     /** The time that a cluster has to get over a fault or a crash. */
     public static final long SETTLE_MILLIS = 30_000;
 
-    /** {@return the verdict on a history} An invariant has no case in it, because {@link Findings} judges those during the run. */
+    /** {@return whether this rule judges the scenarios with verticles, or those without} */
+    public boolean judges(boolean hasVerticles) {
+        return this == EXCEPTIONS || EnumSet.range(SUBSCRIBERS, CALL_ROUTING).contains(this) == hasVerticles;
+    }
+
+    /** {@return the verdict on a history} An invariant or a reader has no case in it, because {@link Findings} judges those during the run. */
     public Verdict check(History history, Exemptions exemptions) {
         return switch (this) {
             case DURABILITY -> SessionRules.checkReads(history, exemptions, Operation.Kind.SESSION_PUT);
@@ -147,7 +170,14 @@ public enum Checker {
             case HEALTH_DOWN -> HealthRules.checkAlarms(history, exemptions);
             case HEALTH_UP -> HealthRules.checkPasses(history, exemptions);
             case EXCEPTIONS -> checkExceptions(history);
-            case BOOTSTRAP,
+            case PROVIDERS -> new ProviderRules(history, exemptions.faults()).check();
+            case CALL_HANDLING -> new CallRules(history, exemptions.faults()).checkHandling();
+            case CALL_FAILURES -> new CallRules(history, exemptions.faults()).checkFailures();
+            case CALL_ROUTING -> new CallRules(history, exemptions.faults()).checkChoices();
+            case SUBSCRIBERS,
+                    LONG_POLLS,
+                    EVENT_STREAMS,
+                    BOOTSTRAP,
                     ELECTION_SAFETY,
                     ONE_VOTE,
                     LEADER_APPEND_ONLY,

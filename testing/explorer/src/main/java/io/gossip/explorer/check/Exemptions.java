@@ -88,6 +88,12 @@ public final class Exemptions {
         RIVALS,
         /** New members do not bootstrap a group, until {@code bootstrap-timeout}, while a silent address may hide an existing one. */
         BOOTSTRAP_WAIT,
+        /** The process of a provider has crashed. */
+        PROVIDER_CRASHED,
+        /** No process that the caller knew and reached offered the service. */
+        NO_PROVIDER,
+        /** One of two processes was replacing its {@code GossipVerticle}. */
+        REDEPLOYED,
         /**
          * Vert.x 5.2 logs "Promise already completed", without further harm, in two cases of its own: when it cannot write an event bus message to a closed socket ({@code SendContext}), and when a verticle finishes starting after {@code close()} ({@code DefaultDeployment}).
          */
@@ -114,7 +120,7 @@ public final class Exemptions {
         groups = new Groups(history, faults, joins);
         gossip = new GossipExemptions(history, faults);
         bus = new BusWaits(history, faults);
-        progress = new ProgressExemptions(history, faults, joins, groups, gossip);
+        progress = new ProgressExemptions(history, faults, joins, groups, gossip, bus);
     }
 
     Faults faults() {

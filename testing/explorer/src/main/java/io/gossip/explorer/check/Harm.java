@@ -35,6 +35,10 @@ public enum Harm {
     OPERATOR_NEEDED,
     /** A safety property of a protocol did not hold, whether or not a user could notice. */
     BROKEN_INVARIANT,
+    /** A member listed a provider that had ended, or lacked one. */
+    WRONG_PROVIDERS,
+    /** A call to a service failed. */
+    FAILED_CALL,
     /** An exception was logged. */
     EXCEPTION
 }

@@ -27,8 +27,16 @@ final class ProgressExemptions {
     private final JoinExemptions joins;
     private final Groups groups;
     private final GossipExemptions gossip;
+    private final BusWaits bus;
 
-    ProgressExemptions(History history, Faults faults, JoinExemptions joins, Groups groups, GossipExemptions gossip) {
+    ProgressExemptions(
+            History history,
+            Faults faults,
+            JoinExemptions joins,
+            Groups groups,
+            GossipExemptions gossip,
+            BusWaits bus) {
+        this.bus = bus;
         this.gossip = gossip;
         this.history = history;
         this.faults = faults;
@@ -96,7 +104,7 @@ final class ProgressExemptions {
         if (isOutOfReach(sender, owner, from, to)) {
             return Reason.CUT_OFF;
         }
-        if (new BusWaits(history, faults).delaysRequest(sender, owner, from)) {
+        if (bus.delaysRequest(sender, owner, from)) {
             return Reason.BEHIND_OLD_CONNECTION;
         }
         return gossip.hasLateHeartbeats(owner, sender, from)

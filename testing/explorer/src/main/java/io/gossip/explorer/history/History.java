@@ -85,6 +85,9 @@ public final class History {
     public final List<CacheCall> cacheCalls = new ArrayList<>();
     public final List<Visit> visits = new ArrayList<>();
     public final List<Burst> bursts = new ArrayList<>();
+    public final List<Offering> offerings = new ArrayList<>();
+    public final List<Lookup> lookups = new ArrayList<>();
+    public final List<ServiceCall> calls = new ArrayList<>();
 
     /** The same comparisons as {@link #joins}, at the time when the member first passed readiness. */
     public final List<Join> admissions = new ArrayList<>();

@@ -83,6 +83,9 @@ public final class Life {
 
     public final List<NodeEvent> nodeEvents = new ArrayList<>();
 
+    /** The beginning and the end of each replacement of its {@code GossipVerticle}. */
+    public final NavigableMap<Double, Double> redeployments = new TreeMap<>();
+
     public GossipNodeOptions options = new GossipNodeOptions();
 
     /** When it first took each other process for live. */
@@ -111,6 +114,11 @@ public final class Life {
     /** {@return whether it was ready, and not leaving, for the whole interval} */
     public boolean serves(double from, double to) {
         return ready <= from && leaving > to;
+    }
+
+    public boolean isRedeployed(double from, double to) {
+        Map.Entry<Double, Double> last = redeployments.floorEntry(to);
+        return last != null && last.getValue() >= from;
     }
 
     /** {@return whether it ran at some time in the interval} */

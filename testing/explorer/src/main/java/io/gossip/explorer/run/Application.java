@@ -55,7 +55,8 @@ final class Application {
     private final History history;
     private final DoubleSupplier clock;
     private final SplittableRandom random;
-    private final Replica replica;
+    private final Promise<Void> started = Promise.promise();
+    private @Nullable Replica replica;
     private final Promise<Void> passedReadiness = Promise.promise();
     private @Nullable KeyedBus keyed;
     private @Nullable ConsistentData data;
@@ -72,7 +73,7 @@ final class Application {
         this.history = history;
         this.clock = clock;
         this.random = random;
-        this.replica = new Replica(member.manager());
+        member.ended().onComplete(ended -> started.tryComplete());
     }
 
     Member member() {
@@ -84,7 +85,15 @@ final class Application {
     }
 
     Replica replica() {
+        if (replica == null) {
+            replica = new Replica(member.manager());
+        }
         return replica;
+    }
+
+    /** {@return completes when its verticles run, or it has ended} */
+    Future<Void> started() {
+        return started.future();
     }
 
     /** {@return whether its verticles run, and it has not been told to stop} It may be paused or fail readiness. */
@@ -125,10 +134,18 @@ final class Application {
 
     /** Deploys the keyed consumer and the singleton. The member must be ready. */
     void deploy(boolean hasConsistentData) {
-        replica.attach();
-        member.call(vertx -> vertx.deployVerticle(new Consumers())
-                        .compose(deployed -> hasConsistentData ? deploySingleton(vertx) : Future.succeededFuture()))
-                .onSuccess(deployed -> life.deployed = clock.getAsDouble())
+        replica().attach();
+        awaitDeployment(member.call(vertx -> vertx.deployVerticle(new Consumers())
+                .compose(deployed -> hasConsistentData ? deploySingleton(vertx) : Future.succeededFuture())));
+    }
+
+    /** Records the result of the deployment of its verticles. */
+    void awaitDeployment(Future<?> deployment) {
+        deployment
+                .onSuccess(deployed -> {
+                    life.deployed = clock.getAsDouble();
+                    started.tryComplete();
+                })
                 .onFailure(failure -> {
                     if (life.leaving == History.NEVER) {
                         history.bugs.add(new History.Bug(life, life + " could not deploy its verticles: " + failure));

@@ -170,7 +170,9 @@ final class Cluster {
         }
         GossipNodeOptions own = MemberSettings.apply(scenario, number, history.lives.size() + 1L, options);
         settings.change(number, own);
-        Member member = host(number).start(own);
+        Member member = scenario.has(Trait.NO_MANAGER)
+                ? host(number).startVertx()
+                : host(number).start(own);
         if (scenario.has(Trait.FULL_WORKLOAD)) {
             member.manager().setEventualMaps(Set.of(Application.SESSIONS, CacheClients.EVENTUAL, Ballast.EVENTUAL));
         }
@@ -182,14 +184,18 @@ final class Cluster {
         boolean cleansUp = scenario.has(Trait.FULL_WORKLOAD)
                 && scenario.hasConsistentData()
                 && !own.getOperationTimeout().isZero();
-        member.manager()
-                .nodeListener(new NodeRecorder(life, this::now, cleansUp ? application::cleanUp : nodeId -> {}));
+        if (!scenario.has(Trait.VERTICLES)) {
+            member.manager()
+                    .nodeListener(new NodeRecorder(life, this::now, cleansUp ? application::cleanUp : nodeId -> {}));
+        }
         running.put(number, application);
         member.ready().onSuccess(ready -> {
             life.ready = now();
-            life.vertxId = member.manager().getNodeId();
-            life.nodeId = Objects.requireNonNull(member.node()).self().nodeId();
-            application.deploy(scenario.hasConsistentData());
+            if (!scenario.has(Trait.VERTICLES)) {
+                life.vertxId = member.manager().getNodeId();
+                life.nodeId = Objects.requireNonNull(member.node()).self().nodeId();
+                application.deploy(scenario.hasConsistentData());
+            }
         });
         member.ended().onSuccess(ended -> {
             running.remove(number);
@@ -200,6 +206,16 @@ final class Cluster {
         });
         onStart.accept(application);
         return true;
+    }
+
+    /** Starts the initial members that do not run. */
+    void startMissing() {
+        for (int member = 1; member <= scenario.size(); member++) {
+            // The rollouts of an ordinary scenario replace the initial members with others.
+            if (!history.isOrdinary || data().size() < scenario.size()) {
+                start(member, false);
+            }
+        }
     }
 
     /** Starts a member on the host of another that has ended, if neither a fault nor a seed list depends on who has which. */

@@ -49,6 +49,7 @@ final class Injector {
     private final Simulation simulation;
     private final Cluster cluster;
     private final Clients clients;
+    private final Runnable onEvent;
     private final Platform platform;
     private final Scenario scenario;
     private final History history;
@@ -59,6 +60,7 @@ final class Injector {
             Scenario scenario,
             Cluster cluster,
             Clients clients,
+            Runnable onEvent,
             Prober prober,
             History history) {
         this.scenario = scenario;
@@ -66,6 +68,7 @@ final class Injector {
         this.simulation = simulation;
         this.cluster = cluster;
         this.clients = clients;
+        this.onEvent = onEvent;
         this.history = history;
     }
 
@@ -80,7 +83,7 @@ final class Injector {
         if ((!history.isOrdinary || isAutoscaling || platform.admits(action))
                 && applyAll(Roles.expand(step, cluster, history))) {
             if (action.isFault() || action.isStop() || action.isCrash()) {
-                clients.rush();
+                onEvent.run();
             }
             fired.merge(step.action(), 1, Integer::sum);
         } else if (step.action() != Action.AWAIT_END && step.action() != Action.AWAIT_READY) {
@@ -107,7 +110,14 @@ final class Injector {
         return switch (step.action()) {
             case SLEEP -> !simulation.runUntil(() -> false, ofMillis(step.millis()));
             case AWAIT_READY ->
-                history.isOrdinary ? platform.awaitReady() : ifPresent(member, starting -> await(starting.ready()));
+                history.isOrdinary
+                        ? platform.awaitReady()
+                        : ifPresent(
+                                process,
+                                starting -> await(
+                                        scenario.has(Trait.VERTICLES)
+                                                ? starting.started()
+                                                : starting.member().ready()));
             case AWAIT_END ->
                 ifPresent(
                         process.filter(running -> running.life().leaving != History.NEVER),
@@ -179,7 +189,7 @@ final class Injector {
     private boolean last(Step step, Set<String> addresses, Fault fault) {
         history.disturbances.add(new Disturbance(step, addresses, cluster.now()));
         fault.endAfter(ofMillis(step.millis()));
-        simulation.after(ofMillis(step.millis()), clients::rush);
+        simulation.after(ofMillis(step.millis()), onEvent);
         return true;
     }
 

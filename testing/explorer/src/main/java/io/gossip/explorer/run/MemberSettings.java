@@ -28,7 +28,7 @@ final class MemberSettings {
         for (Trait trait : scenario.traits()) {
             options = switch (trait) {
                 case ORDINARY -> options.setStartHold(StartHold.SEEDS);
-                case LATE_SPARES, FULL_WORKLOAD -> options;
+                case LATE_SPARES, FULL_WORKLOAD, VERTICLES, NO_MANAGER -> options;
                 case SECRET -> options.setSecretFile(Secret.FILE);
                 case ZONES -> options.setZone("zone-" + member % 3);
                 case FIXED_IDS ->

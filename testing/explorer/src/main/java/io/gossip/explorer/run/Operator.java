@@ -83,12 +83,7 @@ final class Operator {
         if (history.hasDisks && !history.isOrdinary) { // a spare member may have the directory of a voter
             List.copyOf(history.lives).forEach(life -> cluster.start(life.member, false));
         }
-        for (int member = 1; member <= scenario.size(); member++) {
-            // The rollouts of an ordinary scenario replace the initial members with others.
-            if (!history.isOrdinary || cluster.data().size() < scenario.size()) {
-                cluster.start(member, false);
-            }
-        }
+        cluster.startMissing();
     }
 
     /** {@return what still does not work after that time; null as soon as everything does} */

@@ -47,7 +47,7 @@ final class Prober {
         return application.isServing() && (isReady || !history.isOrdinary);
     }
 
-    private void probe(Application application, GossipNode node) {
+    void probe(Application application, GossipNode node) {
         Life life = application.life();
         application
                 .member()

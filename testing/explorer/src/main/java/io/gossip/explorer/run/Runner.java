@@ -11,6 +11,7 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Trait;
+import io.gossip.explorer.verticles.Workload;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.junit.internal.simulation.Timeline;
 import io.gossip.transport.GossipNodeOptions;
@@ -45,6 +46,7 @@ public final class Runner {
     private final Cluster cluster;
     private final Clients clients;
     private final Prober prober;
+    private final CopyTracker copies;
     private final Findings findings;
 
     private Runner(Simulation simulation, Scenario scenario, Settings settings) {
@@ -55,8 +57,11 @@ public final class Runner {
         history.hasDisks = scenario.has(Trait.DISKS);
         history.isOrdinary = scenario.has(Trait.ORDINARY);
         this.prober = new Prober(simulation, cluster, history);
-        CopyTracker copies = new CopyTracker(cluster, history, scenario.seeds().names());
+        this.copies = new CopyTracker(cluster, history, scenario.seeds().names());
         this.clients = new Clients(simulation, scenario, cluster, prober, copies, history);
+    }
+
+    private void watchData() {
         Sampler sampler = new Sampler(simulation, cluster, history, new Monitor(scenario, cluster, history, findings));
         cluster.onStart(started -> {
             copies.follow(started);
@@ -76,8 +81,9 @@ public final class Runner {
         return Simulation.call(scenario.randomSeed(), simulation -> new Runner(simulation, scenario, settings).run());
     }
 
-    private Outcome run() {
-        Injector injector = new Injector(simulation, scenario, cluster, clients, prober, history);
+    private Injector playData() {
+        watchData();
+        Injector injector = new Injector(simulation, scenario, cluster, clients, clients::rush, prober, history);
         if (scenario.has(Trait.OLD)) {
             new Past(simulation, scenario, cluster).create();
         }
@@ -86,12 +92,52 @@ public final class Runner {
         simulation.timeline().note("the steps are over");
         history.recovery = new Operator(simulation, scenario, cluster, clients, history).recover();
         audit(history.recovery.healed());
+        return injector;
+    }
+
+    private Injector playVerticles() {
+        Workload workload = new Workload(simulation, history, findings);
+        cluster.onStart(started -> started.member()
+                .ready()
+                .onSuccess(ready -> started.awaitDeployment(workload.deploy(started.member(), started.life())
+                        .onSuccess(node -> {
+                            if (history.isOrdinary) {
+                                prober.probe(started, node);
+                            }
+                        }))));
+        Injector injector = new Injector(simulation, scenario, cluster, clients, workload::rush, prober, history);
+        scenario.steps().forEach(injector::perform);
+        simulation.timeline().note("the steps are over");
+        simulation.sleep(ofMillis((long) Math.max(0, cluster.faultsEnd() - cluster.now()) + 1));
+        awaitServing();
+        cluster.startMissing();
+        awaitServing();
+        simulation.sleep(ofMillis(Checker.SETTLE_MILLIS / 2));
+        simulation.timeline().note("audit");
+        workload.audit();
+        history.ended = cluster.now();
+        return injector;
+    }
+
+    private void awaitServing() {
+        for (Application application : cluster.running()) {
+            if (!simulation.runUntil(
+                    () -> application.isServing() || application.member().hasEnded(), Injector.WAIT_LIMIT)) {
+                history.bugs.add(
+                        new History.Bug(application.life(), application.life() + " hangs in its start or stop"));
+            }
+        }
+    }
+
+    private Outcome run() {
+        boolean hasVerticles = scenario.has(Trait.VERTICLES);
+        Injector injector = hasVerticles ? playVerticles() : playData();
         readLogs();
 
         Exemptions exemptions = new Exemptions(history);
         Map<Checker, Verdict> verdicts = new EnumMap<>(Checker.class);
         for (Checker checker : Checker.values()) {
-            verdicts.put(checker, checker.check(history, exemptions));
+            verdicts.put(checker, checker.judges(hasVerticles) ? checker.check(history, exemptions) : new Verdict());
         }
         verdicts.putAll(findings.verdicts());
         return new Outcome(verdicts, injector.fired(), history, simulation.timeline(), simulation.trace());

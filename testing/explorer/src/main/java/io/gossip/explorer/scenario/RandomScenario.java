@@ -34,7 +34,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     public static Scenario of(long randomSeed) {
         RandomScenario generator =
                 randomSeed % 2 == 0 ? new OrdinaryScenario(randomSeed) : new HarshScenario(randomSeed);
-        return Hiccups.addTo(Autoscaler.addTo(Exits.addTo(Races.addTo(generator.generate()))));
+        return Verticles.addTo(Hiccups.addTo(Autoscaler.addTo(Exits.addTo(Races.addTo(generator.generate())))));
     }
 
     abstract Scenario generate();

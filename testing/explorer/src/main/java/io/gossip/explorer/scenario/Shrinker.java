@@ -29,7 +29,7 @@ public final class Shrinker {
             shrinker.removeRuns(1);
         } while (shrinker.smallest.steps().size() < before);
         failing.traits().stream()
-                .filter(trait -> trait != Trait.ORDINARY && trait != Trait.LATE_SPARES)
+                .filter(trait -> trait != Trait.ORDINARY && trait != Trait.LATE_SPARES && trait != Trait.VERTICLES)
                 .forEach(trait -> shrinker.accepts(shrinker.smallest.without(trait)));
         shrinker.halveDurations();
         return shrinker.smallest;

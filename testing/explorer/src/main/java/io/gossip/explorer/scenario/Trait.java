@@ -48,7 +48,11 @@ public enum Trait {
     /** {@code tombstone-grace-period} is so short that many faults outlast it, and make members fetch each other's keys again. */
     SHORT_TOMBSTONES,
     /** {@code quorum-recovery=available}, which may lose data. */
-    AVAILABLE_RECOVERY;
+    AVAILABLE_RECOVERY,
+    /** Processes run the gossip and web verticles, their readers and a service, instead of the clients of the cluster manager. */
+    VERTICLES,
+    /** With {@link #VERTICLES}: Vert.x is not clustered, and the verticle starts the node. */
+    NO_MANAGER;
 
     /** The lease of {@link #SHORT_LEASE}. */
     public static final Duration SHORTEST_LEASE = Duration.ofSeconds(3);

@@ -60,7 +60,10 @@ class ScenarioTest {
     @Test
     void halfOfTheScenariosAreOrdinaryAndAllSettingsAndSizesOccur() {
         assertThat(RANDOM).filteredOn(scenario -> scenario.has(Trait.ORDINARY)).hasSize(RANDOM.size() / 2);
-        assertThat(RANDOM.stream().flatMap(scenario -> scenario.traits().stream()))
+        Stream<Scenario> large =
+                LongStream.range(0, 17).mapToObj(index -> RandomScenario.of(Verticles.FIRST_SEED + index));
+        assertThat(RANDOM).noneMatch(scenario -> scenario.has(Trait.VERTICLES));
+        assertThat(Stream.concat(RANDOM.stream(), large).flatMap(scenario -> scenario.traits().stream()))
                 .contains(Trait.values());
         assertThat(RANDOM.stream().map(Scenario::size)).contains(1, 2, 3, 8);
     }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.explorer;
+package io.gossip.explorer.verticles;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
@@ -17,22 +17,53 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A copy of the cluster state that is built from events alone. It records the events that cannot follow from the earlier ones. */
-final class Mirror {
+public final class Mirror {
     final Map<NodeIdentity, MemberState> states = new TreeMap<>();
-    final Map<NodeIdentity, Map<String, String>> keys = new TreeMap<>();
-    final List<String> violations = new ArrayList<>();
+    public final Map<NodeIdentity, Map<String, String>> keys = new TreeMap<>();
+    public final List<String> violations = new ArrayList<>();
     private final TreeMap<Long, ClusterPublication> waiting = new TreeMap<>();
     private long sequence = -1;
 
     /** Starts before the first publication. */
-    Mirror fromStart() {
-        sequence = 0;
+    public Mirror fromStart() {
+        return after(0);
+    }
+
+    /** Continues after the publication with a sequence number. */
+    Mirror after(long last) {
+        sequence = last;
         return this;
     }
 
-    Mirror load(ClusterPicture picture) {
+    /** Takes a publication from a source that must neither skip nor repeat one. */
+    void next(ClusterPublication publication) {
+        require(
+                publication.sequence() == sequence + 1,
+                "publication " + publication.sequence() + " followed " + sequence);
+        offer(publication);
+    }
+
+    /** {@return how this mirror is wrong; null if it is right} */
+    @Nullable
+    String difference(Mirror truth, Set<NodeIdentity> refilling) {
+        if (!violations.isEmpty()) {
+            return violations.get(0);
+        }
+        return agreesWith(truth, refilling) ? null : Truth.difference(rows(), truth.rows());
+    }
+
+    private Set<String> rows() {
+        Set<String> rows = new TreeSet<>();
+        states.forEach((member, state) -> rows.add(member + " " + state));
+        keys.forEach((member, entries) -> entries.forEach((key, value) -> rows.add(member + " " + key + "=" + value)));
+        return rows;
+    }
+
+    public Mirror load(ClusterPicture picture) {
         for (MemberPicture member : picture.members()) {
             states.put(member.identity(), member.state());
             keys.put(member.identity(), new HashMap<>());
@@ -43,19 +74,28 @@ final class Mirror {
         return this;
     }
 
-    void follow(ClusterView view) {
+    public void follow(ClusterView view) {
         load(view.current());
         view.onMembers(this::members);
-        List.of("", "gossip:").forEach(prefix -> view.onKeys(prefix, event -> key(prefix, event)));
+        List.of("", "gossip:").forEach(prefix -> view.onKeys(prefix, event -> watched(prefix, event)));
     }
 
-    void offer(ClusterPublication publication) {
+    /** A view reports only changes. */
+    private void watched(String prefix, KeyEvent event) {
+        String known = keys.getOrDefault(event.member(), Map.of()).get(prefix + event.key());
+        require(
+                !event.isSet() || !(event.value() + "@" + event.version()).equals(known),
+                "the key " + event.key() + " of " + event.member() + " was reported twice");
+        key(prefix, event);
+    }
+
+    public void offer(ClusterPublication publication) {
         waiting.put(publication.sequence(), publication);
         drain();
     }
 
     /** Returns whether this mirror equals the truth, apart from additional keys of the members that are being fetched again. */
-    boolean agreesWith(Mirror truth, Set<NodeIdentity> refilling) {
+    public boolean agreesWith(Mirror truth, Set<NodeIdentity> refilling) {
         return states.equals(truth.states)
                 && truth.keys.entrySet().stream().allMatch(member -> {
                     Map<String, String> own = keys.getOrDefault(member.getKey(), Map.of());
@@ -65,7 +105,7 @@ final class Mirror {
                 });
     }
 
-    List<NodeIdentity> live() {
+    public List<NodeIdentity> live() {
         return states.keySet().stream()
                 .filter(member -> states.get(member) == MemberState.LIVE)
                 .toList();

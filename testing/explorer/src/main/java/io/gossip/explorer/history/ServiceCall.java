@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One request through {@code ServiceRegistry.httpClient}. */
+public final class ServiceCall {
+    public static final String SERVICE = "orders";
+    public static final long TIMEOUT_MILLIS = 5_000;
+
+    public final Life caller;
+
+    /** The version that its client selects; empty for all. */
+    public final String version;
+
+    public final double invoked;
+
+    /** The addresses that the guide lets it choose from, by its member's view when it was invoked. */
+    public List<String> candidates = List.of();
+
+    public double sent = History.NEVER;
+    public String address = "";
+
+    /** Whether its member had that address as a provider when it was sent, or as a silent one while there was no other. */
+    public boolean wasListed;
+
+    /** The process at the other end of its connection; null if it was not sent. */
+    public @Nullable Life target;
+
+    /** When that connection was opened. */
+    public double connected = History.NEVER;
+
+    /** The addresses of the servers that have handled it. */
+    public final List<String> handlers = new ArrayList<>();
+
+    /** How long a handler works on it. */
+    public long workMillis;
+
+    public double returned = History.NEVER;
+    public @Nullable Throwable failure;
+
+    public ServiceCall(Life caller, String version, double invoked) {
+        this.caller = caller;
+        this.version = version;
+        this.invoked = invoked;
+    }
+
+    public boolean selects(Offering offer) {
+        return offer.name.equals(SERVICE) && (version.isEmpty() || version.equals(offer.version));
+    }
+
+    @Override
+    public String toString() {
+        return "the call of " + caller + (version.isEmpty() ? "" : " for version " + version) + " from "
+                + History.format(invoked) + " to " + History.format(returned)
+                + (target == null ? "" : ", sent to " + target + " at " + address + " at " + History.format(sent))
+                + (failure == null ? "" : " (" + failure + ")");
+    }
+}

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.verticles;
+
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.explorer.history.ServiceCall;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A path that can be polled.
+ *
+ * @param path ends where a further parameter can follow
+ * @param rows reads the data of a response
+ * @param expected gives the same rows from the truth
+ */
+record Route(String path, Function<JsonObject, Stream<?>> rows, Function<Truth, Stream<?>> expected) {
+    /** The only row of a response with status 503. */
+    static final String UNAVAILABLE = "status 503";
+
+    static final List<Route> ALL = List.of(
+            members("state=live&on=data&", MemberPicture::isLive),
+            members("on=data&", member -> true),
+            members("", member -> true),
+            keys("on=data&"),
+            keys(""),
+            new Route(
+                    "/members?on=data&",
+                    json -> Api.objects(json, "members")
+                            .map(member -> member.getString("node_id") + " " + member.getLong("generation_id") + " "
+                                    + host(member)),
+                    truth -> truth.picture.liveMembers().stream()
+                            .map(member -> member.identity().nodeId() + " "
+                                    + member.identity().generation() + " " + host(member))),
+            service(ServiceCall.SERVICE, ""),
+            service(ServiceCall.SERVICE, "2"),
+            service(Lease.SERVICE, ""),
+            new Route(
+                    "/api/v1/services?",
+                    json -> Api.objects(json, "services").flatMap(Route::providers),
+                    truth -> truth.providers("", "").stream()));
+
+    boolean listsServices() {
+        return path.startsWith("/api/v1/services");
+    }
+
+    private static Route members(String query, Predicate<MemberPicture> filter) {
+        return new Route(
+                "/api/v1/members?" + query,
+                json -> Api.objects(json, "members")
+                        .map(member -> List.of(
+                                Api.id(member),
+                                Api.state(member),
+                                host(member),
+                                member.getBoolean("paused", false),
+                                member.getBoolean("overdue", false))),
+                truth -> truth.picture.members().stream()
+                        .filter(filter)
+                        .map(member -> List.of(
+                                member.identity(),
+                                member.state(),
+                                host(member),
+                                truth.isPaused(member.identity()),
+                                truth.isOverdue(member.identity()))));
+    }
+
+    private static String host(JsonObject member) {
+        JsonObject service = member.getJsonObject("service");
+        return service == null ? "" : service.getString("host");
+    }
+
+    private static String host(MemberPicture member) {
+        return member.value("service")
+                .map(json -> new JsonObject(json).getString("host"))
+                .orElse("");
+    }
+
+    private static Route keys(String query) {
+        return new Route(
+                "/api/v1/keys?prefix=k&" + query,
+                json -> Api.objects(json, "keys").map(JsonFieldCodec::entry),
+                truth -> {
+                    MemberPicture self =
+                            truth.picture.member(truth.picture.self()).orElseThrow();
+                    return self.entries("k").stream()
+                            .filter(entry -> self.value(entry.key()).isPresent());
+                });
+    }
+
+    private static Route service(String name, String version) {
+        return new Route(
+                "/api/v1/services/" + name + (version.isEmpty() ? "?" : "?where=version:" + version + "&"),
+                Route::providers,
+                truth -> truth.callable(name, version).equals(truth.providers(name, version))
+                        ? truth.providers(name, version).stream()
+                        : Stream.of(UNAVAILABLE));
+    }
+
+    private static Stream<Truth.Provider> providers(JsonObject service) {
+        return Api.objects(service, "providers")
+                .map(provider -> new Truth.Provider(
+                        Api.id(provider),
+                        service.getString("name"),
+                        provider.getString("address"),
+                        Truth.version(provider),
+                        provider.getBoolean("paused")));
+    }
+}

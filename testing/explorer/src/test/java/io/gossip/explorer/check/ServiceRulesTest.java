@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Lookup;
+import io.gossip.explorer.history.Offering;
+import io.gossip.explorer.history.ServiceCall;
+import io.gossip.explorer.scenario.Action;
+import java.net.ConnectException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Member 2 offers the service from the start, and member 1 calls it. */
+class ServiceRulesTest extends ForgedHistory {
+    private final Offering offer = offer(two);
+
+    private Offering offer(Life life) {
+        Offering made = new Offering(life, ServiceCall.SERVICE, 80, "1", 0);
+        made.due = 0;
+        history.offerings.add(made);
+        return made;
+    }
+
+    private void look(double seconds, boolean isFinal, Offering... listed) {
+        if (history.lookups.isEmpty()) {
+            history.lives.forEach(
+                    life -> history.lookups.add(new Lookup(life, 1_000, history.lives, List.of(offer.entry()), false)));
+        }
+        history.lookups.add(new Lookup(
+                one,
+                seconds * 1_000,
+                history.lives,
+                Stream.of(listed).map(Offering::entry).toList(),
+                isFinal));
+    }
+
+    private ServiceCall unsent() {
+        look(10, false, offer);
+        ServiceCall call = new ServiceCall(one, "", 60_000);
+        call.candidates = List.of(offer.address());
+        call.returned = 65_000;
+        call.failure = new ConnectException();
+        history.calls.add(call);
+        return call;
+    }
+
+    private ServiceCall answered() {
+        ServiceCall call = unsent();
+        call.sent = call.invoked;
+        call.connected = call.invoked;
+        call.returned = call.invoked + 2;
+        call.address = offer.address();
+        call.target = two;
+        call.wasListed = true;
+        call.handlers.add(call.address);
+        call.failure = null;
+        return call;
+    }
+
+    @Test
+    void noRulePassesWithNothingToCheck() {
+        assertThat(EnumSet.range(Checker.SUBSCRIBERS, Checker.CALL_ROUTING))
+                .noneMatch(checker ->
+                        checker.check(history, new Exemptions(history)).hasPassed());
+    }
+
+    @Test
+    void anOfferMayBeMissingOnlyBehindAFaultAndNeverAtTheEnd() {
+        look(10, false, offer);
+        assertPasses(Checker.PROVIDERS);
+        look(60, false);
+        disturb(Action.ISOLATE, 3, 0, 55, 10);
+        assertFails(Checker.PROVIDERS);
+        disturb(Action.ISOLATE, 2, 0, 55, 10);
+        assertExcused(Checker.PROVIDERS, Reason.CUT_OFF);
+        look(61, true);
+        assertFails(Checker.PROVIDERS);
+    }
+
+    @Test
+    void aWithdrawnOfferMustGo() {
+        offer.end(20_000, 20_000);
+        look(24, false, offer);
+        assertFails(Checker.PROVIDERS);
+    }
+
+    @Test
+    void aCrashedProviderStaysOnlyUntilItMustHaveBeenDetected() {
+        end(two, 20, Life.Ending.CRASHED);
+        look(30, false, offer);
+        assertExcused(Checker.PROVIDERS, Reason.PROVIDER_CRASHED);
+        look(51, false, offer);
+        assertFails(Checker.PROVIDERS);
+    }
+
+    @Test
+    void aCallIsHandledOnceAndNeverIfItWasNotSent() {
+        ServiceCall call = answered();
+        assertPasses(Checker.CALL_HANDLING);
+        call.handlers.add(call.address);
+        assertFails(Checker.CALL_HANDLING);
+        call.handlers.clear();
+        assertFails(Checker.CALL_HANDLING);
+        call.handlers.add(call.address);
+        call.failure = new ConnectException();
+        assertFails(Checker.CALL_HANDLING);
+    }
+
+    @Test
+    void aCrashExcusesASentCallButAGracefulStopDoesNot() {
+        ServiceCall call = answered();
+        assertPasses(Checker.CALL_FAILURES);
+        call.failure = new IllegalStateException("closed");
+        assertFails(Checker.CALL_FAILURES);
+        end(two, 60.001, Life.Ending.STOPPED);
+        assertFails(Checker.CALL_FAILURES);
+        end(two, 60.001, Life.Ending.CRASHED);
+        assertExcused(Checker.CALL_FAILURES, Reason.PROVIDER_CRASHED);
+    }
+
+    @Test
+    void onlyAFaultOfHttpOnItsOwnLinkExcusesASentCall() {
+        answered().failure = new IllegalStateException("timeout");
+        disturb(Action.ISOLATE, 3, 0, 55, 10);
+        disturb(Action.BLOCK_GOSSIP, 2, 0, 55, 10);
+        assertFails(Checker.CALL_FAILURES);
+        disturb(Action.ISOLATE, 2, 0, 55, 10);
+        assertExcused(Checker.CALL_FAILURES, Reason.CUT_OFF);
+    }
+
+    @Test
+    void aCallIsNotSentOnlyAfterItsWholeTimeoutWithoutAProvider() {
+        ServiceCall call = unsent();
+        assertFails(Checker.CALL_FAILURES);
+        offer.end(50_000, 50_000);
+        assertExcused(Checker.CALL_FAILURES, Reason.NO_PROVIDER);
+        call.returned = 61_000;
+        assertFails(Checker.CALL_FAILURES);
+        call.returned = 66_000;
+        assertFails(Checker.CALL_FAILURES);
+    }
+
+    @Test
+    void aCallGoesToAPreferredProviderAtOnce() {
+        ServiceCall call = answered();
+        assertPasses(Checker.CALL_ROUTING);
+        call.wasListed = false;
+        assertFails(Checker.CALL_ROUTING);
+        call.wasListed = true;
+        call.sent += 3_000;
+        assertFails(Checker.CALL_ROUTING);
+        call.sent = call.invoked;
+        call.candidates = List.of(offer(three).address());
+        assertFails(Checker.CALL_ROUTING);
+    }
+
+    @Test
+    void everyProviderGetsItsTurn() {
+        List<String> both = List.of(offer.address(), offer(three).address());
+        Stream.generate(this::answered).limit(4).forEach(call -> call.candidates = both);
+        assertFails(Checker.CALL_ROUTING);
+    }
+}

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer.verticles;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.eventbus.MembersPublication;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.check.Findings;
+import io.gossip.explorer.history.Life;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Makes each checker of a reader fail. */
+class ReadersTest {
+    private static final NodeIdentity MEMBER = JsonFieldCodec.identity(
+            JsonObject.of("node_id", "m", "generation_id", 7, "gossip_advertise_addr", "192.0.2.1:7280"));
+
+    private final Poller poller =
+            new Poller(new Route("/", json -> json.fieldNames().stream(), truth -> Stream.empty()));
+
+    private static MembersPublication joined(long sequence) {
+        return new MembersPublication(
+                sequence, "c", List.of(MEMBER), List.of(), List.of(), List.of(), List.of(), List.of());
+    }
+
+    private static Mirror mirror(long... sequences) {
+        Mirror mirror = new Mirror().fromStart();
+        LongStream.of(sequences).forEach(sequence -> mirror.next(joined(sequence)));
+        return mirror;
+    }
+
+    private static EventReader stream(long... sequences) {
+        EventReader reader = new EventReader();
+        reader.load("7-0", JsonObject.of("members", JsonArray.of()), JsonObject.of("node_states", JsonArray.of()));
+        LongStream.of(sequences)
+                .forEach(sequence -> reader.take(
+                        "event: members\nid: 7-" + sequence + "\ndata: "
+                                + joined(sequence).toJson(),
+                        false));
+        return reader;
+    }
+
+    @Test
+    void onlyALastingDifferenceIsAViolation() {
+        Findings findings = new Findings(() -> 0);
+        Comparison comparison = new Comparison(new Life(1, "m", "address", 0), findings);
+        for (int look = 1; look <= Comparison.LOOKS; look++) {
+            comparison.add(Checker.SUBSCRIBERS, "wrong", "differs");
+            comparison.add(Checker.LONG_POLLS, "late", look < Comparison.LOOKS ? "differs" : null);
+            assertThat(comparison.finish()).isEqualTo(look == Comparison.LOOKS);
+        }
+        assertThat(findings.verdicts().values())
+                .extracting(verdict -> verdict.violations().size())
+                .containsExactly(1, 0);
+    }
+
+    @Test
+    void aSubscriberNeedsEachPublicationOnce() {
+        assertThat(mirror(1).difference(mirror(1), Set.of())).isNull();
+        assertThat(List.of(mirror(), mirror(1, 1), mirror(1, 3)))
+                .allMatch(wrong -> wrong.difference(mirror(1), Set.of()) != null);
+    }
+
+    @Test
+    void aStreamNeedsEachEventOnce() {
+        assertThat(stream(1).difference(mirror(1))).isNull();
+        assertThat(List.of(stream(), stream(1, 1), stream(1, 3)))
+                .allMatch(wrong -> wrong.difference(mirror(1)) != null);
+    }
+
+    @Test
+    void aResetNeedsACause() {
+        EventReader reader = stream();
+        reader.take("event: reset", true);
+        assertThat(reader.difference(mirror())).isNull();
+        reader.take("event: reset", false);
+        assertThat(reader.difference(mirror())).isNotNull();
+    }
+
+    @Test
+    void aPollerMustHaveTheLatestData() {
+        poller.take(new Api.Response(200, "tag", "{\"old\":1}"), false);
+        assertThat(poller.difference(Stream.of("old"))).isNull();
+        assertThat(poller.difference(Stream.of("new"))).isNotNull();
+        poller.take(new Api.Response(503, "", ""), false);
+        assertThat(poller.difference(Stream.of("old"))).isNotNull();
+    }
+
+    @Test
+    void aPollMustBeHeld() {
+        IntStream.range(0, 9).forEach(poll -> poller.take(new Api.Response(304, "", ""), true));
+        assertThat(poller.difference(Stream.empty())).isNull();
+        IntStream.range(0, 9).forEach(poll -> poller.take(new Api.Response(304, "", ""), false));
+        assertThat(poller.difference(Stream.empty())).isNotNull();
+    }
+}
