@@ -7,6 +7,7 @@ public final class Flow {
     private final Machine client;
     private final Machine server;
     private final Service service;
+    private final long openedNanos;
     private long lastPacketNanos;
     private long deliveredBytes;
     private boolean dropsToServer;
@@ -17,7 +18,18 @@ public final class Flow {
         this.client = client;
         this.server = server;
         this.service = service;
-        this.lastPacketNanos = client.fabric().scheduler().nowNanos();
+        this.openedNanos = client.fabric().scheduler().nowNanos();
+        this.lastPacketNanos = openedNanos;
+    }
+
+    /** {@return when the server's kernel accepted it} */
+    public long openedNanos() {
+        return openedNanos;
+    }
+
+    /** {@return the number of the client's port} */
+    public int clientPort() {
+        return opener.local().getPort();
     }
 
     public Machine client() {
@@ -76,6 +88,6 @@ public final class Flow {
 
     @Override
     public String toString() {
-        return client + ":" + opener.local().getPort() + " to " + server + ":" + serverPort();
+        return client + ":" + clientPort() + " to " + server + ":" + serverPort();
     }
 }

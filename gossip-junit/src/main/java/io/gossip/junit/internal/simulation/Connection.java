@@ -50,6 +50,16 @@ public final class Connection {
                 flow.server().address().getHostAddress());
     }
 
+    /** {@return when the server's kernel accepted it} */
+    public long openedNanos() {
+        return flow.openedNanos();
+    }
+
+    /** {@return the number of the client's port} */
+    public int clientPort() {
+        return flow.clientPort();
+    }
+
     /** {@return the number of the server's port} */
     public int serverPort() {
         return flow.serverPort();

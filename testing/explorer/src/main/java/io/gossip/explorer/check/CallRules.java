@@ -163,7 +163,9 @@ final class CallRules {
                 verdict.check(call.wasListed, () -> call + " went to no provider");
             }
             if (call.sent - call.invoked < 1) {
-                verdict.check(call.candidates.contains(call.address), () -> call + " passed over " + call.candidates);
+                verdict.check(
+                        call.wasPreferred || call.candidates.contains(call.address),
+                        () -> call + " passed over " + call.candidates);
             }
             boolean isCalm =
                     !call.candidates.isEmpty() && call.candidates.stream().allMatch(address -> works(call, address));

@@ -26,6 +26,9 @@ public final class ServiceCall {
     /** Whether its member had that address as a provider when it was sent, or as a silent one while there was no other. */
     public boolean wasListed;
 
+    /** Whether that address was among the candidates of that moment. */
+    public boolean wasPreferred;
+
     /** The process at the other end of its connection; null if it was not sent. */
     public @Nullable Life target;
 

@@ -76,8 +76,11 @@ final class Caller extends VerticleBase {
         call.sent = site.now();
         call.address = connection.remoteAddress().hostAddress() + ":"
                 + connection.remoteAddress().port();
+        List<Truth.Provider> callable = callable(call);
+        call.wasPreferred = Truth.preferred(callable).stream()
+                .anyMatch(provider -> provider.address().equals(call.address));
         call.wasListed =
-                callable(call).stream().anyMatch(provider -> provider.address().equals(call.address));
+                callable.stream().anyMatch(provider -> provider.address().equals(call.address));
         Workload.Server server = site.serverOf(connection);
         call.target = server.life();
         call.connected = server.since();

@@ -86,7 +86,7 @@ final class Orders {
             OfferOptions options =
                     new OfferOptions().putMetadata("version", offering.version).setCheck(hasCheck ? this::check : null);
             return vertx.createHttpServer()
-                    .connectionHandler(connection -> site.accepted(connection.exceptionHandler(broken -> {})))
+                    .connectionHandler(connection -> connection.exceptionHandler(broken -> {}))
                     .requestHandler(router)
                     .listen(port)
                     .compose(server -> ServiceRegistry.create(vertx).offer(offering.name, server, options))

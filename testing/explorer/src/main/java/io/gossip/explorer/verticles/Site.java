@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** The application of one process: the two verticles, their readers, its offers and its caller. */
 final class Site {
     private static final List<String> SERVICES = List.of(ServiceCall.SERVICE, Lease.SERVICE);
+    private static final long REQUEST_MILLIS = 29_000;
     private static final long SMALL_LOG_BYTES = 8_192;
 
     final Life life;
@@ -115,7 +116,17 @@ final class Site {
     }
 
     private Future<?> warmUp() {
-        return service().set(Truth.REQUIRED_KEY, "yes");
+        return patiently(() -> service().set(Truth.REQUIRED_KEY, "yes"));
+    }
+
+    /** Repeats a request that a frozen node has left without a response for its whole timeout. */
+    private Future<?> patiently(Supplier<Future<?>> request) {
+        double begun = now();
+        return request.get()
+                .mapEmpty()
+                .recover(failure -> isRunning() && now() - begun >= REQUEST_MILLIS && !history.isFaultless(begun, now())
+                        ? patiently(request).mapEmpty()
+                        : Future.failedFuture(failure));
     }
 
     private Future<?> addOrders() {
@@ -165,7 +176,7 @@ final class Site {
                     return Future.succeededFuture();
                 });
             case 4 -> lease.begin();
-            case 5 -> change(subscribers::subscribeLate);
+            case 5 -> change(() -> patiently(subscribers::subscribeLate));
             case 6, 7, 8 -> sidecar.events().interrupt(random.nextLong(1, random.nextBoolean() ? 500 : 8_000));
             case 9 ->
                 ServiceRegistry.create(vertx())
@@ -315,12 +326,8 @@ final class Site {
         return offering;
     }
 
-    void accepted(HttpConnection connection) {
-        workload.accepted(connection, life);
-    }
-
     Workload.Server serverOf(HttpConnection connection) {
-        return workload.serverOf(connection);
+        return workload.serverOf(member.host(), connection);
     }
 
     void later(long millis, Runnable step) {

@@ -6,7 +6,9 @@ import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.check.Findings;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
+import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.Future;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 
 /**
@@ -43,6 +46,7 @@ public final class Workload {
     private final List<Site> sites = new ArrayList<>();
     private final Map<Integer, Sidecar> sidecars = new HashMap<>();
     private final Map<String, Server> servers = new HashMap<>();
+    private final Map<String, Host> hosts = new HashMap<>();
     private double lastEvent;
     private int rounds;
     private boolean isSettled;
@@ -56,6 +60,7 @@ public final class Workload {
 
     /** Deploys the application in a process whose Vert.x has started, and returns its node. */
     public Future<GossipNode> deploy(Member member, Life life) {
+        hosts.put(life.address, member.host());
         Sidecar sidecar = sidecars.computeIfAbsent(
                 life.member,
                 first -> new Sidecar(
@@ -108,21 +113,27 @@ public final class Workload {
         return isSettled;
     }
 
-    void accepted(HttpConnection connection, Life life) {
-        servers.put(connection.remoteAddress() + " " + connection.localAddress(), new Server(life, now()));
-    }
-
-    /** {@return the other end of a client's connection} If no process has accepted it yet, that is the latest one at its address. */
-    Server serverOf(HttpConnection connection) {
-        return servers.computeIfAbsent(
-                connection.localAddress() + " " + connection.remoteAddress(),
-                first -> new Server(
-                        history.lives.stream()
-                                .filter(life -> life.address.equals(
-                                        connection.remoteAddress().hostAddress()))
-                                .reduce((earlier, later) -> later)
-                                .orElseThrow(),
-                        now()));
+    /** {@return the other end of a client's connection, which may be an earlier process at that address} The kernel forgets a connection at its reset. */
+    Server serverOf(Host client, HttpConnection connection) {
+        String address = connection.remoteAddress().hostAddress();
+        return servers.computeIfAbsent(connection.localAddress() + " " + connection.remoteAddress(), first -> {
+            double opened =
+                    simulation
+                            .network()
+                            .connections(client, Objects.requireNonNull(hosts.get(address)), Port.BUS)
+                            .stream()
+                            .filter(open -> open.clientPort()
+                                    == connection.localAddress().port())
+                            .mapToDouble(open -> open.openedNanos() / 1e6)
+                            .findFirst()
+                            .orElse(now());
+            return new Server(
+                    history.lives.stream()
+                            .filter(life -> life.address.equals(address) && life.started <= opened)
+                            .reduce((earlier, later) -> later)
+                            .orElseThrow(),
+                    opened);
+        });
     }
 
     void note(String text) {
