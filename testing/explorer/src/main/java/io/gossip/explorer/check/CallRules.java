@@ -16,6 +16,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The promises of the guide to service discovery about {@code httpClient}. */
@@ -93,7 +94,8 @@ final class CallRules {
         if (!hadProvider) {
             return Reason.NO_PROVIDER;
         }
-        long others = call.candidates.stream()
+        long others = Stream.concat(call.candidates.stream(), call.lastCandidates.stream())
+                .distinct()
                 .filter(address -> reachable.stream()
                         .noneMatch(offer -> offer.address().equals(address) && offer.isDue(call.invoked, until)))
                 .count();
@@ -164,7 +166,7 @@ final class CallRules {
             }
             if (call.sent - call.invoked < 1) {
                 verdict.check(
-                        call.wasPreferred || call.candidates.contains(call.address),
+                        call.lastCandidates.contains(call.address) || call.candidates.contains(call.address),
                         () -> call + " passed over " + call.candidates);
             }
             boolean isCalm =

@@ -24,6 +24,9 @@ final class ProviderRules {
     /** After a fault, a health check must pass again, a lease may still expire, and keys may have to be fetched again. */
     private static final long CATCH_UP_MILLIS = 10_000;
 
+    /** Without samples of a member's heartbeats, the failure detector waits for eight initial intervals of 5 s. */
+    private static final long FIRST_DETECTION_MILLIS = 40_000 + SPREAD_MILLIS;
+
     private final History history;
     private final Faults faults;
     private final Map<Life, NavigableMap<Double, Lookup>> lookups = new HashMap<>();
@@ -78,7 +81,8 @@ final class ProviderRules {
             if (faults.isTouched(lookup.life(), time - Checker.SETTLE_MILLIS, time)) {
                 return Reason.CUT_OFF;
             }
-            if (owner.hasCrashed() && time < owner.ended + Checker.SETTLE_MILLIS) {
+            boolean isNew = forNews(lookup.life(), owner, owner.ended, owner.ended) != null;
+            if (owner.hasCrashed() && time < owner.ended + (isNew ? FIRST_DETECTION_MILLIS : Checker.SETTLE_MILLIS)) {
                 return Reason.PROVIDER_CRASHED;
             }
         }

@@ -26,8 +26,8 @@ public final class ServiceCall {
     /** Whether its member had that address as a provider when it was sent, or as a silent one while there was no other. */
     public boolean wasListed;
 
-    /** Whether that address was among the candidates of that moment. */
-    public boolean wasPreferred;
+    /** The candidates when its wait for a connection ended. */
+    public List<String> lastCandidates = List.of();
 
     /** The process at the other end of its connection; null if it was not sent. */
     public @Nullable Life target;

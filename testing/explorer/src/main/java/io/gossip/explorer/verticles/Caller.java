@@ -53,9 +53,7 @@ final class Caller extends VerticleBase {
     void call() {
         ServiceCall call = new ServiceCall(site.life, site.random.nextInt(4) == 0 ? "2" : "", site.now());
         call.workMillis = site.random.nextInt(4) == 0 ? site.random.nextLong(1, 900) : 1;
-        call.candidates = Truth.preferred(callable(call)).stream()
-                .map(Truth.Provider::address)
-                .toList();
+        call.candidates = candidates(call);
         String id = Integer.toString(site.history.calls.size());
         site.history.calls.add(call);
         Objects.requireNonNull(clients.get(call.version))
@@ -68,6 +66,9 @@ final class Caller extends VerticleBase {
                 .onComplete(result -> {
                     call.returned = site.now();
                     call.failure = result.cause();
+                    if (call.target == null) {
+                        call.lastCandidates = candidates(call);
+                    }
                 });
     }
 
@@ -76,15 +77,19 @@ final class Caller extends VerticleBase {
         call.sent = site.now();
         call.address = connection.remoteAddress().hostAddress() + ":"
                 + connection.remoteAddress().port();
-        List<Truth.Provider> callable = callable(call);
-        call.wasPreferred = Truth.preferred(callable).stream()
-                .anyMatch(provider -> provider.address().equals(call.address));
+        call.lastCandidates = candidates(call);
         call.wasListed =
-                callable.stream().anyMatch(provider -> provider.address().equals(call.address));
+                callable(call).stream().anyMatch(provider -> provider.address().equals(call.address));
         Workload.Server server = site.serverOf(connection);
         call.target = server.life();
         call.connected = server.since();
         return request.send().compose(HttpClientResponse::body).map(Object::toString);
+    }
+
+    private List<String> candidates(ServiceCall call) {
+        return Truth.preferred(callable(call)).stream()
+                .map(Truth.Provider::address)
+                .toList();
     }
 
     private List<Truth.Provider> callable(ServiceCall call) {

@@ -99,6 +99,24 @@ class ServiceRulesTest extends ForgedHistory {
     }
 
     @Test
+    void theCrashOfAProviderThatWasJustMetTakesLongerToDetect() {
+        end(two, 2, Life.Ending.CRASHED);
+        look(42, false, offer);
+        assertExcused(Checker.PROVIDERS, Reason.PROVIDER_CRASHED);
+        look(46, false, offer);
+        assertFails(Checker.PROVIDERS);
+    }
+
+    @Test
+    void oneProviderOutOfReachLeavesTimeForTheNextButTwoNeedNot() {
+        ServiceCall call = unsent();
+        call.lastCandidates = List.of("lost:1");
+        assertFails(Checker.CALL_FAILURES);
+        call.lastCandidates = List.of("lost:1", "lost:2");
+        assertExcused(Checker.CALL_FAILURES, Reason.CUT_OFF);
+    }
+
+    @Test
     void aCallIsHandledOnceAndNeverIfItWasNotSent() {
         ServiceCall call = answered();
         assertPasses(Checker.CALL_HANDLING);
