@@ -286,14 +286,7 @@ class ApiFuzzTest {
             }
             case "application/json" ->
                 generated.body = breaks
-                        ? List.of(
-                                        "{}",
-                                        "[]",
-                                        "{\"value\":1}",
-                                        "{\"value\":\"\",\"x\":1}",
-                                        "{\"value\":\"a\",\"value\":\"b\"}",
-                                        "{")
-                                .get(random.nextInt(6))
+                        ? invalidJson(operation)
                         : validJson(operation, value).encode();
             case "application/x-www-form-urlencoded" ->
                 generated.body = breaks
@@ -301,6 +294,15 @@ class ApiFuzzTest {
                         : "key=k" + ApiReadTest.encoded(value) + "&value=" + ApiReadTest.encoded(value);
             default -> generated.body = "<value/>";
         }
+    }
+
+    /** The schema decides, because an offer, for example, may be an empty object. */
+    private String invalidJson(ApiContract.Operation operation) {
+        String schema = operation.pointer() + "/requestBody/content/application~1json/schema";
+        List<String> bodies = new ArrayList<>(List.of("{}", "[]", "{\"value\":1}", "{\"value\":\"\",\"x\":1}"));
+        bodies.removeIf(body -> contract.fits(schema, body));
+        bodies.addAll(List.of("{\"value\":\"a\",\"value\":\"b\"}", "{"));
+        return bodies.get(random.nextInt(bodies.size()));
     }
 
     private static JsonObject validJson(ApiContract.Operation operation, String value) {
