@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the idle traffic of 100 members with and without offers. */
+@Tag("slow")
 @Tag("long")
 class OfferTrafficTest {
     @Test
