@@ -19,7 +19,7 @@ on_fixed_ports() { # COMMAND...
 source_sums() { source_files | grep -zvx "$RUNS" | xargs -0 sha256sum; }
 
 output_sums() {
-  find ./*/target testing/*/target \( -path '*classes/*.class' -o -name 'gossip*.jar' \) -print0 2>/dev/null | sort -z | xargs -0 -r sha256sum
+  find ./*/target testing/*/target \( -path '*classes/*.class' -o -name 'gossip*.jar' -o -name '*class-path' \) -print0 2>/dev/null | sort -z | xargs -0 -r sha256sum
 }
 
 # A clean build, unless the sources and the classes are still those of the last one. The linters run inside the compiler, so after
@@ -135,7 +135,7 @@ test_kubernetes() {
   [[ -d /sys/fs/cgroup/memory ]] && ((EUID == 0)) || skip "it needs root and cgroup v1: a Kubernetes node"
   command -v kubelet >/dev/null || [[ -x $tools/bin/kubelet ]] ||
     micromamba create -y -q -p "$tools" -c conda-forge kubernetes-{server,node,client,helm} etcd coredns
-  PATH=$PATH:$tools/bin testing/deployment/kubernetes
+  PATH=$tools/bin:$PATH testing/deployment/kubernetes
 }
 
 # The step `readme` hides kubectl, without which three of these tests skip themselves.

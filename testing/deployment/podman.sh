@@ -17,7 +17,7 @@ prepare_image() {
   fi
   cp "$debian" "$WORK/base.tar"
   prepare_jars
-  ln -s "$HOME/.m2/repository" "$WORK/repository"
+  ln -s "${CI_REPOSITORY:-$HOME/.m2/repository}" "$WORK/repository"
 }
 
 prepare_jars() {
