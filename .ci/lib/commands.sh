@@ -94,7 +94,8 @@ test_integration() { test_modules "$@" -Dgossip.skippedTags=long failsafe:integr
 # Includes the tag `long`.
 test_whole() { TEST_JVM=${LONG_JVM[*]} test_modules "$@" surefire:test failsafe:integration-test failsafe:verify; }
 
-test_manager() { test_whole gossip-cluster-manager dependency:copy@unsupported-vertx "$@"; }
+# One JVM at a time, because some of these tests have fixed ports.
+test_vertx_suite() { test_modules gossip-cluster-manager '-Dtest=Gossip*IT,JoinAndLeaveIT,!GossipClusterManagerIT' -DforkCount=1 "$@" surefire:test; }
 
 # These two select by exclusion, so that a new module is tested without a change here.
 test_other_slow() {

@@ -59,7 +59,8 @@ class ReplicaSimulationTest {
 
     static LongStream randomSeeds() {
         Long chosen = Long.getLong("gossip.randomSeed");
-        return chosen != null ? LongStream.of(chosen) : LongStream.range(0, Long.getLong("gossip.replica.runs", 25));
+        long first = chosen == null ? 0 : chosen;
+        return LongStream.range(first, first + Long.getLong("gossip.replica.runs", chosen == null ? 25 : 1));
     }
 
     @ParameterizedTest(name = "random seed {0}")
