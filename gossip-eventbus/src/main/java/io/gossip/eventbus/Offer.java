@@ -14,7 +14,7 @@ public interface Offer {
     ServiceInfo service();
 
     /**
-     * Ends the offer for all instances of its verticle. The server keeps running, and is no longer drained for this offer. This method
+     * Ends the offer for all instances of its verticle. The server keeps running, and is drained when the verticle ends. This method
      * is idempotent.
      *
      * @return completes on the caller's context, 250 ms after the other members have confirmed the withdrawal. It fails with a

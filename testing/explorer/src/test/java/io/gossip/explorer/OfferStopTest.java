@@ -111,6 +111,60 @@ class OfferStopTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"CLOSE", "UNDEPLOY", "PARENT"})
+    void aStopDrainsAServerWhoseOfferWasWithdrawnEarlier(Stop stop) {
+        OfferCluster.run(cluster -> {
+            Member provider = cluster.add();
+            Member caller = cluster.add();
+            Promise<HttpServerRequest> received = Promise.promise();
+            Promise<Offer> offer = Promise.promise();
+            String deployment = cluster.deploy(
+                    provider,
+                    context -> context.owner()
+                            .createHttpServer()
+                            .requestHandler(received::complete)
+                            .listen(8080)
+                            .compose(server -> registry(provider).offer("orders", server))
+                            .onComplete(offer));
+            HttpClient orders = cluster.call(
+                    caller, vertx -> Future.succeededFuture(registry(caller).httpClient("orders")));
+            Future<?> response = caller.call(vertx -> orders.request().compose(request -> request.send()));
+            HttpServerRequest last = cluster.simulation.await(received.future());
+            cluster.call(provider, vertx -> offer.future().result().withdraw());
+
+            if (stop == Stop.PARENT) {
+                cluster.undeployMember(provider);
+            }
+            Future<?> stopped =
+                    stop == Stop.CLOSE ? provider.stop() : provider.call(vertx -> vertx.undeploy(deployment));
+            cluster.sleep(2_000);
+
+            assertThat(response.isComplete()).isFalse();
+            cluster.call(provider, vertx -> OfferCluster.service(provider).set("order", "7"));
+            provider.call(vertx -> last.response().end());
+            assertThat(cluster.millisUntil(Future.all(response, stopped))).isLessThan(1_000);
+        });
+    }
+
+    @Test
+    void aWithdrawnServerThatIsAlreadyClosedDoesNotDelayAStop() {
+        OfferCluster.run(cluster -> {
+            Member member = cluster.add();
+            cluster.deploy(
+                    member,
+                    context -> context.owner()
+                            .createHttpServer()
+                            .requestHandler(request -> {})
+                            .listen(8080)
+                            .compose(server -> registry(member)
+                                    .offer("orders", server)
+                                    .compose(Offer::withdraw)
+                                    .compose(withdrawn -> server.close())));
+            assertThat(cluster.millisUntil(member.stop())).isLessThan(100);
+        });
+    }
+
     @Test
     void aFailedStartEndsItsOffer() {
         OfferCluster.run(cluster -> {

@@ -44,6 +44,9 @@ final class OfferTable {
     /** The node and the servers keep their own limits, unless their event loops are blocked. */
     private static final long SLACK_MILLIS = 100;
 
+    /** A server does not tell whether the application has closed it, so only the latest ones are remembered. */
+    private static final int MAX_RETIRED = 1_024;
+
     final LastingContext loop;
 
     /** The owner of all offers that expire. */
@@ -51,6 +54,9 @@ final class OfferTable {
 
     /** The claims in creation order. Each stays until its withdrawal is complete. */
     private final List<Claim> claims = new ArrayList<>();
+
+    /** The servers of withdrawn claims, which may still have requests when their owner ends. */
+    private final Map<HttpServer, Claim> retired = new LinkedHashMap<>();
 
     /** The drains in progress, which an undeployment and a close share. */
     private final Map<Claim.Owner, Future<Void>> drains = new LinkedHashMap<>();
@@ -162,8 +168,16 @@ final class OfferTable {
         claim.stopTimers();
         GossipNode node = claim.member.node();
         Future<Set<NodeIdentity>> steps = node == null ? claim.unlisted : unlist(claim, node);
-        steps.andThen(done -> claims.remove(claim)).onComplete(withdrawn);
+        steps.andThen(done -> retire(claim)).onComplete(withdrawn);
         return withdrawn.future();
+    }
+
+    private void retire(Claim claim) {
+        claims.remove(claim);
+        claim.servers.forEach(server -> retired.put(server, claim));
+        while (retired.size() > MAX_RETIRED) {
+            retired.remove(retired.keySet().iterator().next());
+        }
     }
 
     /**
@@ -171,7 +185,7 @@ final class OfferTable {
      * deployments that end with the member, because their last requests may need it.
      */
     Future<Void> suspend(Offers member, GossipNode node) {
-        List<Claim> own = select(claim -> claim.member.equals(member));
+        List<Claim> own = withRetired(claim -> claim.member.equals(member));
         return all(own.stream().map(claim -> claim.isActive() ? unlist(claim, node) : withdraw(claim)))
                 .compose(unlisted ->
                         all(own.stream().map(claim -> drains.getOrDefault(claim.owner, Future.succeededFuture()))));
@@ -208,18 +222,19 @@ final class OfferTable {
     Future<Void> end(Claim.Owner owner) {
         owner.hasEnded = true;
         drains.values().removeIf(Future::isComplete);
-        return drains.computeIfAbsent(owner, first -> drain(select(claim -> claim.owner.equals(owner))));
+        return drains.computeIfAbsent(owner, first -> drain(withRetired(claim -> claim.owner.equals(owner))));
     }
 
     /** Withdraws all claims, and shuts their servers down. */
     Future<Void> endAll() {
-        List.copyOf(claims).forEach(claim -> end(claim.owner));
+        withRetired(claim -> true).forEach(claim -> end(claim.owner));
         return all(drains.values().stream());
     }
 
     private Future<Void> drain(List<Claim> ending) {
         return all(ending.stream().map(this::withdraw))
-                .compose(withdrawn -> all(ending.stream().map(this::shutDown)));
+                .compose(withdrawn -> all(ending.stream().map(this::shutDown)))
+                .andThen(done -> retired.values().removeAll(ending));
     }
 
     /** A server waits for the withdrawals on its port. If it has an offer of another deployment, that one shuts it down. */
@@ -241,6 +256,12 @@ final class OfferTable {
 
     private List<Claim> select(Predicate<Claim> condition) {
         return claims.stream().filter(condition).toList();
+    }
+
+    private List<Claim> withRetired(Predicate<Claim> condition) {
+        return Stream.concat(claims.stream(), retired.values().stream().distinct())
+                .filter(condition)
+                .toList();
     }
 
     /** The shutdown continues after a failed step. */
