@@ -314,15 +314,15 @@ final class DigestMembershipUpdater {
     }
 
     /**
-     * Returns whether the recorded arrivals would make an older member live for the first time. It may have ended before this node heard
-     * of it, and each peer may relay another last heartbeat. Young members are not probed, because thousands may start together.
+     * Returns whether the recorded arrivals would make a member live for the first time. It may have ended before this node heard
+     * of it, and each peer may relay another last heartbeat. A large cluster probes no young members, because thousands may start together.
      * A joining node probes nobody, because each response to its probes could hold the whole state.
      */
     private boolean isAboutToBeFirstLive(TrackedMember member) {
         return !member.wasEverLive()
                 && counters.rounds > GossipRoundRunner.QUICK_ROUNDS
                 && members.detector.samples(member.slot()) > 0
-                && JoinAnnouncementTargetSelector.isOlder(members, member);
+                && (JoinAnnouncementTargetSelector.isOlder(members, member) || members.revivalProbes.isSmallCluster());
     }
 
     /** Members that start together do not all contact each other, so they depend on relayed heartbeats. Their fast rounds last one interval. */

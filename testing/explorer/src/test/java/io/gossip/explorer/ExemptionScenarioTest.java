@@ -188,34 +188,6 @@ class ExemptionScenarioTest {
                 .isTrue();
     }
 
-    /** A known limit of direct probes. */
-    @Test
-    void theLastHeartbeatsOfAMemberThatEndedYoungAttractRequestsAfterAPartition() {
-        Scenario scenario = Scenario.of(7, 3, Seeds.ALL)
-                .withoutConsistentData()
-                .startAll()
-                .start(4)
-                .awaitReady(4)
-                .sleep(2_000)
-                .isolate(1, 60_000)
-                .sleep(2_000)
-                .isolate(2, 58_300)
-                .split(4, 58_000)
-                .sleep(1_000)
-                .isolate(3, 57_600)
-                .powerOff(4)
-                .start(5)
-                .sleep(70_000);
-
-        History history = passes(scenario, Checker.AVAILABILITY).history();
-
-        assertThat(history.operations)
-                .filteredOn(request -> request.life.equals(history.lives.get(4))
-                        && history.lives.get(3).nodeId.equals(request.owner))
-                .isNotEmpty()
-                .allMatch(request -> request.failure != null);
-    }
-
     @Test
     void votersAtNewAddressesResumeWhenTheSeedNameIsUpdated() {
         assertResumesByItself(durable(Seeds.NAME)

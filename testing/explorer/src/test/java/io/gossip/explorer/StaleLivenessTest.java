@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.history.History;
+import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
@@ -77,6 +79,33 @@ class StaleLivenessTest {
                         .powerOff(903)
                         .sleep(100_000),
                 Checker.AVAILABILITY);
+    }
+
+    @Test
+    void theLastHeartbeatsOfAMemberThatEndedYoungAttractNoRequestsAfterAPartition() {
+        Scenario scenario = Scenario.of(7, 3, Seeds.ALL)
+                .withoutConsistentData()
+                .startAll()
+                .start(4)
+                .awaitReady(4)
+                .sleep(2_000)
+                .isolate(1, 60_000)
+                .sleep(2_000)
+                .isolate(2, 58_300)
+                .split(4, 58_000)
+                .sleep(1_000)
+                .isolate(3, 57_600)
+                .powerOff(4)
+                .start(5)
+                .sleep(70_000);
+
+        History history = passes(scenario, Checker.AVAILABILITY).history();
+
+        assertThat(history.operations)
+                .filteredOn(request ->
+                        request.life.equals(history.lives.get(4)) && request.kind == Operation.Kind.KEYED_REQUEST)
+                .isNotEmpty()
+                .noneMatch(request -> history.lives.get(3).nodeId.equals(request.owner));
     }
 
     @Test

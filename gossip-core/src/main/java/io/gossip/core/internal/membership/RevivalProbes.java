@@ -37,6 +37,11 @@ public final class RevivalProbes {
         probesInRound = 0;
     }
 
+    /** Returns whether so few members are live that all of them may probe each new one. */
+    public boolean isSmallCluster() {
+        return members.trust.liveCount() < MAX_PER_ROUND;
+    }
+
     /** Records an increase of a heartbeat. {@code mayBeStale} says that it was relayed, and that the member may have ended. */
     public void heartbeatRose(TrackedMember member, boolean mayBeStale, long nowNanos) {
         Doubt former = member.doubt;

@@ -53,6 +53,7 @@ public final class SourceAddressTrustTracker {
     private final Map<GossipAddress, Counts> members = new HashMap<>();
     private final Supplier<GossipConfig> config;
     private Set<GossipAddress> seedNodes = Set.of();
+    private int liveCount;
 
     SourceAddressTrustTracker(Supplier<GossipConfig> config) {
         this.config = config;
@@ -72,6 +73,11 @@ public final class SourceAddressTrustTracker {
     public boolean isLiveMember(GossipAddress source) {
         Counts counts = members.get(source);
         return counts != null && counts.live > 0;
+    }
+
+    /** Returns the number of other members that are live and verified. */
+    public int liveCount() {
+        return liveCount;
     }
 
     public boolean isSeed(GossipAddress address) {
@@ -96,10 +102,12 @@ public final class SourceAddressTrustTracker {
     }
 
     void becameLive(GossipAddress address) {
+        liveCount++;
         members.computeIfPresent(address, (a, counts) -> counts.plus(1, 0));
     }
 
     void ceasedLive(GossipAddress address) {
+        liveCount--;
         members.computeIfPresent(address, (a, counts) -> counts.plus(-1, 0));
     }
 }

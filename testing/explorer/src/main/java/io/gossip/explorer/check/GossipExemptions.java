@@ -6,7 +6,7 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Action;
 import java.util.stream.Stream;
 
-/** When gossip gives a member a wrong picture of another, although their link works. Neither case applies to an ordinary scenario. */
+/** When gossip gives a member a wrong picture of another, although their link works. That never applies to an ordinary scenario. */
 record GossipExemptions(History history, Faults faults) {
     private static final int SMALL_DATAGRAM_BYTES = 1_500;
 
@@ -30,29 +30,5 @@ record GossipExemptions(History history, Faults faults) {
                         && probe.time() >= from
                         && probe.time() <= to
                         && probe.problems().contains(problem));
-    }
-
-    /** {@return whether a member that crashed young may seem live, because a witness of its last heartbeats has only just reached the observer} */
-    boolean hasLateHeartbeats(Life ended, Life observer, double time) {
-        return !history.isOrdinary
-                && ended.hasCrashed()
-                && ended.ended <= time
-                && ended.ended - ended.started <= Checker.SETTLE_MILLIS
-                && history.lives.stream()
-                        .anyMatch(witness -> !witness.equals(ended)
-                                && !witness.equals(observer)
-                                && witness.met.containsKey(ended)
-                                && witness.runsWithin(time - Checker.SETTLE_MILLIS, time)
-                                && faults.isBroken(
-                                        observer,
-                                        witness,
-                                        time,
-                                        time,
-                                        fault -> Faults.hides(fault.step())
-                                                && fault.from()
-                                                        <= Math.max(
-                                                                observer.started, ended.ended + Faults.RECONNECT_MILLIS)
-                                                && fault.to() >= ended.ended
-                                                && fault.to() <= time));
     }
 }

@@ -107,9 +107,7 @@ final class ProgressExemptions {
         if (bus.delaysRequest(sender, owner, from)) {
             return Reason.BEHIND_OLD_CONNECTION;
         }
-        return gossip.hasLateHeartbeats(owner, sender, from)
-                ? Reason.LATE_HEARTBEATS
-                : Reason.BEHIND_FALLBACK.when(gossip.isBehindFallback(sender, owner, from, to));
+        return Reason.BEHIND_FALLBACK.when(gossip.isBehindFallback(sender, owner, from, to));
     }
 
     private boolean hasAdaptedElection(@Nullable Group group, double from, double to) {

@@ -76,23 +76,6 @@ class KnownLimitsTest extends ForgedHistory {
         fail(sender, seconds, Operation.Kind.KEYED_REQUEST, "body").owner = owner.nodeId;
     }
 
-    @ParameterizedTest
-    @CsvSource({"19, 110", "45, 108", "45, 140"})
-    void onlyAYoungMemberSeemsLiveAfterItsEndAndOnlyWhenAWitnessReturns(int started, int requested) {
-        Life young = start(4, 45);
-        end(young, 50, Ending.CRASHED);
-        disturb(Action.ISOLATE, 2, 0, 49, 60);
-        failRequest(one, young, 110);
-        assertExcused(Checker.AVAILABILITY, Reason.LATE_HEARTBEATS);
-
-        history.lives.remove(young);
-        history.operations.clear();
-        Life other = start(4, started);
-        end(other, 50, Ending.CRASHED);
-        failRequest(one, other, requested);
-        assertFails(Checker.AVAILABILITY);
-    }
-
     @Test
     void aSuspendProlongsTheWaitForABootstrapByItsOwnLength() {
         Life waiting = start(4, 0);
