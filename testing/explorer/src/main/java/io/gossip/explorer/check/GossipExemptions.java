@@ -20,7 +20,7 @@ record GossipExemptions(History history, Faults faults) {
                                 && fault.overlaps(from, to)
                                 && (fault.hits(one) || fault.hits(other)))
                 && Stream.of(one, other)
-                        .anyMatch(life -> reports(life, "gossip_fallback", life.started, to + Faults.RECONNECT_MILLIS)
+                        .anyMatch(life -> life.usedFallback <= to + Faults.RECONNECT_MILLIS
                                 && reports(life, "unconfirmed_registrations", from, to + Faults.RECONNECT_MILLIS));
     }
 

@@ -63,6 +63,9 @@ public final class Life {
     /** When that replica began to lead as its own only voter. */
     public double ledAlone = History.NEVER;
 
+    /** When it was first seen with map entries in its gossip keys. */
+    public double usedFallback = History.NEVER;
+
     /** When it first passed readiness. */
     public double passedReadiness = History.NEVER;
 

@@ -59,12 +59,13 @@ class KnownLimitsTest extends ForgedHistory {
         failRequest(one, two, 50);
         one.options.setMaxDatagramBytes(1_232);
         disturb(Action.DELAY, 1, 45, 40, 20);
-        history.probes.add(new Probe(two, 45_000, false, true, true, List.of("gossip_fallback")));
+        two.usedFallback = 45_000;
         history.probes.add(new Probe(two, 50_100, false, true, true, List.of("unconfirmed_registrations")));
         assertExcused(Checker.AVAILABILITY, Reason.BEHIND_FALLBACK);
 
         switch (missing) {
-            case 0, 1 -> history.probes.remove(missing);
+            case 0 -> two.usedFallback = 60_000;
+            case 1 -> history.probes.clear();
             case 2 -> history.disturbances.get(0).cutShort(49_999);
             default -> one.options.setMaxDatagramBytes(8_000);
         }
