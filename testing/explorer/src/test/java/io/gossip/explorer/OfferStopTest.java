@@ -135,6 +135,7 @@ class OfferStopTest {
 
             if (stop == Stop.PARENT) {
                 cluster.undeployMember(provider);
+                cluster.sleep(100);
             }
             Future<?> stopped =
                     stop == Stop.CLOSE ? provider.stop() : provider.call(vertx -> vertx.undeploy(deployment));

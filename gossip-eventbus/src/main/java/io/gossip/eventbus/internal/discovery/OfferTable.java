@@ -186,7 +186,10 @@ final class OfferTable {
      */
     Future<Void> suspend(Offers member, GossipNode node) {
         List<Claim> own = withRetired(claim -> claim.member.equals(member));
+        // A provider that ends with the member must have begun its drain, even if nothing is left to withdraw.
+        Future<?> lingered = own.isEmpty() ? Future.succeededFuture() : loop.delay(LINGER_MILLIS);
         return all(own.stream().map(claim -> claim.isActive() ? unlist(claim, node) : withdraw(claim)))
+                .eventually(() -> lingered)
                 .compose(unlisted ->
                         all(own.stream().map(claim -> drains.getOrDefault(claim.owner, Future.succeededFuture()))));
     }
