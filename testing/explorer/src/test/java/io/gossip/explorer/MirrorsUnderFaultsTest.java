@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -297,7 +298,7 @@ class MirrorsUnderFaultsTest {
             Mirror truth = truth(node);
             List<String> differing = new ArrayList<>();
             node.mirrors().forEach((name, mirror) -> {
-                Set<NodeIdentity> refilling = name.equals("view") && !isSettled ? refilling(node) : Set.of();
+                Set<NodeIdentity> refilling = name.equals("view") ? refilling(node, isSettled) : Set.of();
                 if (!mirror.agreesWith(truth, refilling)) {
                     differing.add(name);
                 }
@@ -305,11 +306,16 @@ class MirrorsUnderFaultsTest {
             return differing;
         }
 
-        private static Set<NodeIdentity> refilling(Node node) {
+        /** Only the transfer of a member that has ended may stay unfinished. Its missing keys get no event, as the manual says. */
+        private Set<NodeIdentity> refilling(Node node, boolean isSettled) {
             return VertxLocalMemberRegistry.latest(
                             Objects.requireNonNull(node.process().vertx()), new GossipAddresses("gossip"))
                     .orElseThrow()
-                    .refilling();
+                    .refilling()
+                    .stream()
+                    .filter(owner ->
+                            !isSettled || nodes.stream().map(Node::identity).noneMatch(owner::equals))
+                    .collect(Collectors.toSet());
         }
     }
 }
