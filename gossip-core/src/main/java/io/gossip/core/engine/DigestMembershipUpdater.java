@@ -315,7 +315,7 @@ final class DigestMembershipUpdater {
 
     /**
      * Returns whether the recorded arrivals would make a member live for the first time. It may have ended before this node heard
-     * of it, and each peer may relay another last heartbeat. A large cluster probes no young members, because thousands may start together.
+     * of it, and each peer may relay another last heartbeat. A node with many live peers probes no young members, because thousands may start together.
      * A joining node probes nobody, because each response to its probes could hold the whole state.
      */
     private boolean isAboutToBeFirstLive(TrackedMember member) {

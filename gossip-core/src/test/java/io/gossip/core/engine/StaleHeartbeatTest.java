@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Peers can disagree on the last heartbeat of a crashed member, which looks like an increase to a node that never met it. */
 class StaleHeartbeatTest {
@@ -31,16 +33,28 @@ class StaleHeartbeatTest {
         assertThat(node.live()).contains("other");
     }
 
-    @Test
-    void aYoungMemberTakesTwoRelayedIncreases() {
+    @ParameterizedTest
+    @CsvSource({"0, true", "15, true", "16, false"})
+    void aYoungMemberTakesTwoRelayedIncreasesAndASmallClusterAsksIt(int peers, boolean isAsked) {
+        for (int i = 0; i < peers; i++) {
+            cluster.start("peer" + i, 1, 10 + i, Map.of(), b -> b.quickStart(true), 1);
+        }
+        cluster.run(Duration.ofSeconds(2));
         seed.syn(node, entry(other, 5));
         cluster.run(Duration.ofSeconds(2));
+        assertThat(node.live()).hasSize(1 + peers);
 
         seed.syn(node, entry(other, 8));
         cluster.run(VirtualCluster.INTERVAL);
         assertThat(node.live()).doesNotContain("other");
 
+        place.inbox.clear();
         seed.syn(node, entry(other, 11));
+        if (isAsked) {
+            assertThat(node.live()).doesNotContain("other");
+            assertThat(place.inbox).isNotEmpty();
+            place.syn(node, entry(other, 12));
+        }
         assertThat(node.live()).contains("other");
     }
 
