@@ -288,6 +288,7 @@ final class DigestMembershipUpdater {
             TrackedMember member = members.index.at(slot);
             member.markHeard();
             mayBeStale |= !isDirect && isAboutToBeFirstLive(member);
+            mayBeStale = mayBeStale && !mayBeJoiningSender(member, context);
             if (member.isLeaving()) {
                 expireLeave(member, isDirect, context.nowNanos());
             } else {
@@ -323,6 +324,17 @@ final class DigestMembershipUpdater {
                 && counters.rounds > GossipRoundRunner.QUICK_ROUNDS
                 && members.detector.samples(member.slot()) > 0
                 && (JoinAnnouncementTargetSelector.isOlder(members, member) || members.revivalProbes.isSmallCluster());
+    }
+
+    /**
+     * Returns whether a joining member may have sent the digest itself. It is not identified as the sender behind NAT, or while its
+     * predecessor is live, and its join must not wait for that.
+     */
+    private boolean mayBeJoiningSender(TrackedMember member, Context context) {
+        return (members.sender.isAt(member.slot(), context.address()) || !members.trust.isKnown(context.address()))
+                && !member.wasEverLive()
+                && !JoinAnnouncementTargetSelector.isOlder(members, member)
+                && !isOld(member.deadSinceNanos(), context.nowNanos());
     }
 
     /** Members that start together do not all contact each other, so they depend on relayed heartbeats. Their fast rounds last one interval. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peers can disagree on the last heartbeat of a crashed member, which looks like an increase to a node that never met it. */
 class StaleHeartbeatTest {
@@ -56,6 +57,35 @@ class StaleHeartbeatTest {
             place.syn(node, entry(other, 12));
         }
         assertThat(node.live()).contains("other");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {4, 6}) // the clock may have been set back
+    void aYoungSuccessorOfALiveMemberIsLiveWhenItsAddressResponds(long generation) {
+        cluster.run(Duration.ofSeconds(3));
+        seed.syn(node, entry(other, 500));
+        place.syn(node, entry(other, 503));
+        NodeIdentity successor = place.identity("successor", generation);
+        seed.syn(node, entry(successor, 5));
+        seed.syn(node, entry(successor, 8));
+        assertThat(node.live()).contains("other").doesNotContain("successor");
+
+        place.syn(node, entry(other, 503), entry(successor, 9));
+
+        assertThat(node.live()).contains("successor");
+    }
+
+    @Test
+    void aYoungMemberThatSendsFromAnotherAddressIsLiveAtOnce() {
+        VirtualCluster.Node sealed =
+                cluster.start("sealed", 1, 3, Map.of(), b -> b.quickStart(true).authenticated(true));
+        cluster.run(Duration.ofSeconds(3));
+        VirtualCluster.ScriptedPeer gateway = cluster.scriptedPeer(8);
+
+        gateway.syn(sealed, entry(other, 5));
+        gateway.syn(sealed, entry(other, 8));
+
+        assertThat(sealed.live()).contains("other");
     }
 
     @Test

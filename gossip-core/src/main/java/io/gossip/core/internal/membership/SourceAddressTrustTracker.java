@@ -80,6 +80,11 @@ public final class SourceAddressTrustTracker {
         return liveCount;
     }
 
+    /** Returns whether an address belongs to a seed node, or to a member that has been live. */
+    public boolean isKnown(GossipAddress address) {
+        return members.containsKey(address) || isSeed(address);
+    }
+
     public boolean isSeed(GossipAddress address) {
         return seedNodes.contains(address);
     }
