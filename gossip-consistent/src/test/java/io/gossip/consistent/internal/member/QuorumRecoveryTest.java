@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.internal.client.HeldLock;
 import io.gossip.consistent.internal.group.RaftMemberSettings;
+import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.state.StateMachineOperation.Add;
 import io.gossip.consistent.internal.state.StateMachineOperation.KeepAlive;
 import io.gossip.consistent.internal.state.StateMachineResponse.CounterValue;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
+import io.microraft.model.message.AppendEntriesRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +68,35 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         world.restart(survivor);
 
         assertThat(increment(successor)).isEqualTo(2);
+    }
+
+    /** A known limit of rejecting firewalls. The leader's log names two voters, and one of them has ended. */
+    @Test
+    void needsAnOperatorIfAVoterEndsDuringTheRemovalOfOneThatOnlySeemsCrashed() {
+        List<Machine> others = start(1, settings(3), 3);
+        Machine leader = world.leader();
+        others.remove(leader);
+        increment(leader);
+        world.run(1_000);
+        world.beforeSend((sender, message) -> {
+            if (message instanceof ConsistentDataMessage.Raft raft
+                    && raft.message() instanceof AppendEntriesRequest request
+                    && request.getLogEntries().stream()
+                            .anyMatch(entry -> entry.getOperation() instanceof UpdateRaftGroupMembersOp)) {
+                world.kill(others.get(1));
+            }
+        });
+        world.partitionAndReject(List.of(others.get(0)));
+        world.runUntil(others.get(1)::isKilled, 10_000);
+        world.beforeSend((sender, message) -> {});
+        world.run(3_000);
+        world.heal();
+        world.run(60_000);
+        assertThat(leader.member.view().trouble()).contains("no quorum");
+
+        assertThat(leader.member.restart(false)).isTrue();
+        awaitVoters(2);
+        assertThat(increment(others.get(0))).isEqualTo(2);
     }
 
     @Test
