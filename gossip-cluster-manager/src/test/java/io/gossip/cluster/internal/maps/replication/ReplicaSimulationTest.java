@@ -60,7 +60,7 @@ class ReplicaSimulationTest {
     static LongStream randomSeeds() {
         Long chosen = Long.getLong("gossip.randomSeed");
         long first = chosen == null ? 0 : chosen;
-        return LongStream.range(first, first + Long.getLong("gossip.replica.runs", chosen == null ? 25 : 1));
+        return LongStream.range(first, first + Long.getLong("gossip.replica.runs", chosen == null ? 26 : 1));
     }
 
     @ParameterizedTest(name = "random seed {0}")
@@ -83,6 +83,10 @@ class ReplicaSimulationTest {
             cluster.running().forEach(this::checkJoin);
         }
         cluster.heal();
+        // The runtime counts a member that fell silent as absent, because its last writes may reach only some peers.
+        boolean hasLostWriter =
+                writes.stream().anyMatch(write -> !cluster.running().contains(write.writer));
+        cluster.running().forEach(member -> member.store.setMemberAbsent(hasLostWriter, member.nowMillis()));
         cluster.run(40_000);
 
         assertThat(writes).hasSizeGreaterThan(500);
