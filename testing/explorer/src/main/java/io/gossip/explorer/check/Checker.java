@@ -212,7 +212,8 @@ public enum Checker {
             String text = bug.text();
             boolean isSend =
                     text.contains("OutboundConnection.writeMessage") || text.contains("DelegatingChannelPromise");
-            boolean isLateStart = bug.life() != null && bug.life().leaving < bug.life().deployed;
+            boolean isLateStart =
+                    bug.life() != null && (bug.life().leaving < bug.life().deployed || bug.life().hasLateStart);
             verdict.judge(
                     false,
                     Harm.EXCEPTION,

@@ -42,6 +42,9 @@ public final class Life {
     public double ended = History.NEVER;
     public Ending ending = Ending.NONE;
 
+    /** Whether a verticle that it deployed later finished its start after the stop had begun. */
+    public boolean hasLateStart;
+
     /** Whether it logged, while it stopped, that entries may be lost. */
     public boolean hasReportedLoss;
 

@@ -90,7 +90,8 @@ final class Orders {
                     .requestHandler(router)
                     .listen(port)
                     .compose(server -> ServiceRegistry.create(vertx).offer(offering.name, server, options))
-                    .onSuccess(made -> offer = made);
+                    .onSuccess(made -> offer = made)
+                    .onComplete(started -> site.life.hasLateStart |= site.life.leaving <= site.now());
         }
 
         /** A healthy server fails single checks, which must not end its offer. */
