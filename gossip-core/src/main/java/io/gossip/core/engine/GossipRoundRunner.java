@@ -98,6 +98,9 @@ final class GossipRoundRunner {
     /** The seed addresses of dead members, if no seed node is live. Rebuilt with the peers. */
     private List<GossipAddress> lostSeeds = List.of();
 
+    /** The addresses of the last members that fell silent, under the same condition. */
+    private List<GossipAddress> lostPeers = List.of();
+
     private long peersVersion;
     private boolean isVerdictAwaited;
     private long verdictAtNanos;
@@ -342,20 +345,25 @@ final class GossipRoundRunner {
     /**
      * While no seed node is live, one that restarts cannot find the cluster, and the cluster must find it. The random choice
      * of one dead member takes the longer for that, the more members have left. A member that is alone has lost all seed nodes, and the
-     * random choice of one can miss the only one that runs for many rounds.
+     * random choice of one can miss the only one that runs for many rounds. Nor does a seed node reunite the sides of a partition then.
      */
     private void contactLostSeeds(Peers peers, PeerSelection targets, long nowNanos) {
         boolean isAlone =
                 members.config().quickStart() && !isQuick() && peers.live().isEmpty();
-        List<GossipAddress> lost = isAlone ? peers.seeds() : lostSeeds;
+        contact(isAlone ? peers.seeds() : lostSeeds, Effect.Purpose.SEED, peers, targets, nowNanos);
+        contact(lostPeers, Effect.Purpose.DEAD, peers, targets, nowNanos);
+    }
+
+    private void contact(
+            List<GossipAddress> lost, Effect.Purpose purpose, Peers peers, PeerSelection targets, long nowNanos) {
         int count = Math.min(lost.size(), members.config().fanout());
         for (int i = 0; i < count; i++) {
-            GossipAddress seed = lost.get((int) ((counters.rounds * count + i) % lost.size()));
-            boolean isContacted = Objects.equals(seed, targets.seed())
-                    || Objects.equals(seed, targets.dead())
-                    || targets.live().contains(seed);
+            GossipAddress target = lost.get((int) ((counters.rounds * count + i) % lost.size()));
+            boolean isContacted = Objects.equals(target, targets.seed())
+                    || Objects.equals(target, targets.dead())
+                    || targets.live().contains(target);
             if (!isContacted && random.nextDouble() * (peers.live().size() + 1) < SYNS_PER_LOST_SEED) {
-                sendRoundSyn(seed, Effect.Purpose.SEED, nowNanos);
+                sendRoundSyn(target, purpose, nowNanos);
             }
         }
     }
@@ -434,10 +442,23 @@ final class GossipRoundRunner {
             }
         }
         dead.removeAll(live); // a predecessor at a live member's address needs no SYN of its own
-        lostSeeds = members.config().quickStart() && seedNodes.stream().noneMatch(live::contains)
-                ? seedNodes.stream().filter(dead::contains).toList()
-                : List.of();
+        boolean lacksSeed = members.config().quickStart()
+                && !seedNodes.isEmpty()
+                && seedNodes.stream().noneMatch(live::contains);
+        lostSeeds = lacksSeed ? seedNodes.stream().filter(dead::contains).toList() : List.of();
+        lostPeers = lacksSeed && dead.size() > members.config().fanout() ? lastSilent(dead) : List.of();
         return new Peers(
                 new ArrayList<>(known), new ArrayList<>(live), new ArrayList<>(dead), new ArrayList<>(seedNodes));
+    }
+
+    private List<GossipAddress> lastSilent(Set<GossipAddress> dead) {
+        return members.inOrder().stream()
+                .filter(member -> member.wasEverLive() && !member.isLeaving() && !member.isGone())
+                .sorted((one, other) -> Long.signum(other.deadSinceNanos() - one.deadSinceNanos()))
+                .map(member -> member.identity().gossipAddress())
+                .filter(address -> dead.contains(address) && !seedNodes.contains(address))
+                .distinct()
+                .limit(members.config().fanout())
+                .toList();
     }
 }
