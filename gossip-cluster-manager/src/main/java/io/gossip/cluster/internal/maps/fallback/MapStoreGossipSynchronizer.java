@@ -64,7 +64,7 @@ final class MapStoreGossipSynchronizer {
     private final Set<QualifiedMapKey> contradicted = new HashSet<>();
 
     private boolean hasRejectedImport;
-    private boolean publishesRemovals;
+    private long removalsMillis;
     private boolean keepsCopies;
     private boolean hasOldReader;
 
@@ -112,11 +112,11 @@ final class MapStoreGossipSynchronizer {
     }
 
     /**
-     * Sets whether recent removals are published, as far as they fit, although they hide no published value. A reader that
+     * Sets the age up to which removals are published, as far as they fit, although they hide no published value. A reader that
      * has been away may still have values whose copies are gone, and release 0.2 serves those for up to a minute.
      */
-    void setPublishesRemovals(boolean value) {
-        publishesRemovals = value;
+    void publishRemovalsWithin(long millis) {
+        removalsMillis = millis;
     }
 
     /** Sets whether this member keeps publishing the keys that others have taken over, as {@link SyncRequests} require. */
@@ -371,7 +371,8 @@ final class MapStoreGossipSynchronizer {
         if (isRecent
                 && tombstone != null
                 && tombstone.isRemoval()
-                && (publishesRemovals || (keepsCopies && own != null))) {
+                && (Math.max(0, clock.nowMillis() - tombstone.expiresAtMillis()) < removalsMillis
+                        || (keepsCopies && own != null))) {
             GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(tombstone.timestamp());
             if (!isPublished(copiesSince(key, removal)) && (own != null || fitsOptionalRemoval(key, removal))) {
                 try {

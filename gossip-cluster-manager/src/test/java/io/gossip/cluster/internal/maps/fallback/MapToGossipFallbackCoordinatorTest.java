@@ -276,6 +276,25 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
+    void aMemberThatLosesItsConnectionGetsTheRemovalsOfTheLastSeconds() {
+        write(new QualifiedMapKey("m", "searlier"), null);
+        run(30_000);
+        VersionedMapEntry logout = write(KEY, null);
+        GossipedReplicationPeerInfo a = twoUnconnectedPeers().get(0);
+        run(15_000);
+        assertThat(published).isEmpty();
+
+        announce(
+                a,
+                ReplicationGossipKeys.UNREACHABLE_KEY,
+                ReplicationGossipKeys.unreachableValue(List.of(SELF), Long.MAX_VALUE));
+        run(100);
+
+        assertThat(fallback.isBackfilling()).isFalse();
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, removal(logout)));
+    }
+
+    @Test
     void aResponseThatOvertakesAnEntryDoesNotEndTheWaitAfterAPause() {
         GossipedReplicationPeerInfo a = old("a");
         announce(a, ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(1, null));
