@@ -91,6 +91,25 @@ class ExemptionScenarioTest {
         assertThat(outcome.history().groups).hasSize(1);
     }
 
+    /** The same limit. The gossip port responds, and no newer generation has the address. */
+    @Test
+    void aRestartAfterTheClockWasSetBackLeavesTheCrashUnconfirmed() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
+                .startAll()
+                .sleep(6_000)
+                .jumpClock(2, -600_000, 60_000)
+                .kill(2)
+                .start(2)
+                .sleep(70_000);
+
+        History history = passes(scenario, Checker.NODE_LEFT).history();
+
+        assertThat(history.lives.get(0).nodeEvents)
+                .filteredOn(event -> !event.isAdded() && event.vertxId().equals(history.lives.get(1).vertxId))
+                .singleElement()
+                .matches(event -> event.time() > history.lives.get(1).ended + 2_000);
+    }
+
     /** A known limit of the gossip fallback. Member 2 has a working link, but fetches only one datagram in each round trip. */
     @Test
     void withSmallDatagramsRegistrationsStayBehindTheEntriesOfTheFallback() {

@@ -86,10 +86,20 @@ final class RosterRules {
         double to = ended.ended + PROMPT_MILLIS;
         boolean isWitnessed = ended.wasKilled
                 && ended.options.isLifeLine()
+                && !isHiddenByRestart(ended, to)
                 && history.lives.stream()
                         .allMatch(life -> life.equals(ended) || life.leaving > to || life.ended < from);
         return (ended.ending == Life.Ending.STOPPED || isWitnessed)
                 && !faults.isTouched(ended, from, to)
                 && !faults.isTouched(observer, from, to);
+    }
+
+    /** A crash is confirmed only by a silent gossip port or by a newer generation. */
+    private boolean isHiddenByRestart(Life ended, double until) {
+        return history.lives.stream()
+                .anyMatch(life -> life.hasLowerGeneration
+                        && life.address.equals(ended.address)
+                        && life.started >= ended.ended
+                        && life.started <= until);
     }
 }
