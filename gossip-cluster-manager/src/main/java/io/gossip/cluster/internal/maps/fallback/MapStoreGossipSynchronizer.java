@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * seen, and drops the key when only such copies are left. So the published expiry of a write never decreases.
  */
 final class MapStoreGossipSynchronizer {
+    /** Twice the time from the stall of a connection until the fallback begins. */
+    private static final long SWITCH_MILLIS = 30_000;
+
     /** The time that the successor of a member has to take over its entries. */
     private static final long TAKEOVER_MILLIS = 10_000;
 
@@ -64,7 +67,8 @@ final class MapStoreGossipSynchronizer {
     private final Set<QualifiedMapKey> contradicted = new HashSet<>();
 
     private boolean hasRejectedImport;
-    private long removalsMillis;
+    private boolean publishesRemovals;
+    private boolean hasNewReader;
     private boolean keepsCopies;
     private boolean hasOldReader;
 
@@ -112,11 +116,16 @@ final class MapStoreGossipSynchronizer {
     }
 
     /**
-     * Sets the age up to which removals are published, as far as they fit, although they hide no published value. A reader that
+     * Sets whether recent removals are published, as far as they fit, although they hide no published value. A reader that
      * has been away may still have values whose copies are gone, and release 0.2 serves those for up to a minute.
      */
-    void publishRemovalsWithin(long millis) {
-        removalsMillis = millis;
+    void setPublishesRemovals(boolean value) {
+        publishesRemovals = value;
+    }
+
+    /** Sets whether a ready member has lost its connection, and still waits for this member's share. */
+    void setHasNewReader(boolean value) {
+        hasNewReader = value;
     }
 
     /** Sets whether this member keeps publishing the keys that others have taken over, as {@link SyncRequests} require. */
@@ -371,8 +380,7 @@ final class MapStoreGossipSynchronizer {
         if (isRecent
                 && tombstone != null
                 && tombstone.isRemoval()
-                && (Math.max(0, clock.nowMillis() - tombstone.expiresAtMillis()) < removalsMillis
-                        || (keepsCopies && own != null))) {
+                && (publishesRemovals || isOwedToNewReader(tombstone) || (keepsCopies && own != null))) {
             GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(tombstone.timestamp());
             if (!isPublished(copiesSince(key, removal)) && (own != null || fitsOptionalRemoval(key, removal))) {
                 try {
@@ -383,6 +391,14 @@ final class MapStoreGossipSynchronizer {
             }
         }
         return isRecent && own != null && own.isRemoval() ? Result.UNCHANGED : withdraw(key, gossip);
+    }
+
+    /** The stalled connection did not carry this member's last removals. They must not displace the values of the same scan. */
+    private boolean isOwedToNewReader(VersionedMapEntry removal) {
+        return hasNewReader
+                && replica.isOwnWrite(removal)
+                && clock.nowMillis() - removal.expiresAtMillis() < SWITCH_MILLIS
+                && store.bytes() <= budgetBytes.getAsLong() / 2;
     }
 
     /** A removal that hides no published value must leave capacity for writes. */

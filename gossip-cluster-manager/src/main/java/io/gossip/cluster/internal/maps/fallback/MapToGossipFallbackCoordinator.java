@@ -38,9 +38,6 @@ public final class MapToGossipFallbackCoordinator {
     /** The time between two scans, and for which keys are kept after the fallback has become inactive. */
     private static final long SCAN_INTERVAL_MILLIS = 10_000;
 
-    /** Twice the time from the stall of a connection until the fallback begins. */
-    private static final long SWITCH_MILLIS = 30_000;
-
     private static final int VISITS_PER_STEP = 5_000;
 
     /** Writing a gossip key costs about as much as visiting this many entries. */
@@ -165,7 +162,11 @@ public final class MapToGossipFallbackCoordinator {
             formerReaders.retainAll(
                     others.stream().map(GossipedReplicationPeerInfo::identity).collect(Collectors.toSet()));
         }
-        entries.publishRemovalsWithin(missedMillis(nowReaders));
+        entries.setPublishesRemovals(isLeaving || nowReaders.stream().anyMatch(formerReaders::contains));
+        entries.setHasNewReader(others.stream()
+                .anyMatch(member -> member.replicates()
+                        && readyReaders.contains(member.identity())
+                        && !servedReaders.contains(member.identity())));
         entries.setHasOldReader(others.stream().anyMatch(member -> member.isPresent() && !member.replicates()));
         readers = nowReaders;
         present = nowPresent;
@@ -174,18 +175,6 @@ public final class MapToGossipFallbackCoordinator {
         }
         reviewRequests();
         reviewResponses();
-    }
-
-    /** {@return for how long a reader may have missed removals} */
-    private long missedMillis(Set<NodeIdentity> current) {
-        if (isLeaving || current.stream().anyMatch(formerReaders::contains)) {
-            return LocalMapEntryStore.TOMBSTONE_MILLIS;
-        }
-        boolean isSwitching = others.stream()
-                .anyMatch(member -> member.replicates()
-                        && readyReaders.contains(member.identity())
-                        && !servedReaders.contains(member.identity()));
-        return isSwitching ? SWITCH_MILLIS : 0;
     }
 
     private void reviewRequests() {
@@ -235,7 +224,7 @@ public final class MapToGossipFallbackCoordinator {
     /** Publishes the recent removals too, because the readers need them against the values of members that are absent. */
     public void markLeaving() {
         isLeaving = true;
-        entries.publishRemovalsWithin(LocalMapEntryStore.TOMBSTONE_MILLIS);
+        entries.setPublishesRemovals(true);
         if (isActive()) {
             startScan();
         }

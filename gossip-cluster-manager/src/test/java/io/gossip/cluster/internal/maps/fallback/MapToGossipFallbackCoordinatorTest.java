@@ -295,6 +295,26 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
+    void theRemovalsForANewReaderDisplaceNoValues() {
+        for (int i = 0; i < 85; i++) {
+            write(new QualifiedMapKey("m", "skept" + i), "v".repeat(1_000));
+        }
+        for (int i = 0; i < 1_000; i++) {
+            write(new QualifiedMapKey("m", "sremoved" + i), null);
+        }
+        GossipedReplicationPeerInfo a = twoUnconnectedPeers().get(0);
+        announce(
+                a,
+                ReplicationGossipKeys.UNREACHABLE_KEY,
+                ReplicationGossipKeys.unreachableValue(List.of(SELF), Long.MAX_VALUE));
+
+        run(15_000);
+
+        assertThat(fallback.omitted()).isZero();
+        assertThat(published).hasSize(85);
+    }
+
+    @Test
     void aResponseThatOvertakesAnEntryDoesNotEndTheWaitAfterAPause() {
         GossipedReplicationPeerInfo a = old("a");
         announce(a, ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(1, null));
