@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * seen, and drops the key when only such copies are left. So the published expiry of a write never decreases.
  */
 final class MapStoreGossipSynchronizer {
-    /** Twice the time from the stall of a connection until the fallback begins. */
-    private static final long SWITCH_MILLIS = 30_000;
-
     /** The time that the successor of a member has to take over its entries. */
     private static final long TAKEOVER_MILLIS = 10_000;
 
@@ -68,7 +65,6 @@ final class MapStoreGossipSynchronizer {
 
     private boolean hasRejectedImport;
     private boolean publishesRemovals;
-    private boolean hasNewReader;
     private boolean keepsCopies;
     private boolean hasOldReader;
 
@@ -121,11 +117,6 @@ final class MapStoreGossipSynchronizer {
      */
     void setPublishesRemovals(boolean value) {
         publishesRemovals = value;
-    }
-
-    /** Sets whether a ready member has lost its connection, and still waits for this member's share. */
-    void setHasNewReader(boolean value) {
-        hasNewReader = value;
     }
 
     /** Sets whether this member keeps publishing the keys that others have taken over, as {@link SyncRequests} require. */
@@ -380,7 +371,7 @@ final class MapStoreGossipSynchronizer {
         if (isRecent
                 && tombstone != null
                 && tombstone.isRemoval()
-                && (publishesRemovals || isOwedToNewReader(tombstone) || (keepsCopies && own != null))) {
+                && (publishesRemovals || (keepsCopies && own != null))) {
             GossipEncodedMapEntry removal = GossipEncodedMapEntry.removal(tombstone.timestamp());
             if (!isPublished(copiesSince(key, removal)) && (own != null || fitsOptionalRemoval(key, removal))) {
                 try {
@@ -391,14 +382,6 @@ final class MapStoreGossipSynchronizer {
             }
         }
         return isRecent && own != null && own.isRemoval() ? Result.UNCHANGED : withdraw(key, gossip);
-    }
-
-    /** The stalled connection did not carry this member's last removals. They must not displace the values of the same scan. */
-    private boolean isOwedToNewReader(VersionedMapEntry removal) {
-        return hasNewReader
-                && replica.isOwnWrite(removal)
-                && clock.nowMillis() - removal.expiresAtMillis() < SWITCH_MILLIS
-                && store.bytes() <= budgetBytes.getAsLong() / 2;
     }
 
     /** A removal that hides no published value must leave capacity for writes. */

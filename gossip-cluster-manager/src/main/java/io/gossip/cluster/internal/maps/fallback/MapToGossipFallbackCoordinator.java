@@ -163,10 +163,6 @@ public final class MapToGossipFallbackCoordinator {
                     others.stream().map(GossipedReplicationPeerInfo::identity).collect(Collectors.toSet()));
         }
         entries.setPublishesRemovals(isLeaving || nowReaders.stream().anyMatch(formerReaders::contains));
-        entries.setHasNewReader(others.stream()
-                .anyMatch(member -> member.replicates()
-                        && readyReaders.contains(member.identity())
-                        && !servedReaders.contains(member.identity())));
         entries.setHasOldReader(others.stream().anyMatch(member -> member.isPresent() && !member.replicates()));
         readers = nowReaders;
         present = nowPresent;

@@ -184,10 +184,6 @@ public final class MapReplicator {
         scheduleFlush();
     }
 
-    public boolean isOwnWrite(VersionedMapEntry entry) {
-        return entry.origin() == writeOrigin;
-    }
-
     /** Merges a write that arrived by other means, with its original timestamp. Only anti-entropy passes it on. */
     public LocalMapEntryStore.Merge importWrite(
             QualifiedMapKey key, byte @Nullable [] value, long timestamp, long ttlMillis) {

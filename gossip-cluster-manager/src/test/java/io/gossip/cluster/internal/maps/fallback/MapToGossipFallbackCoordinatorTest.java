@@ -276,45 +276,6 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
     }
 
     @Test
-    void aMemberThatLosesItsConnectionGetsTheRemovalsOfTheLastSeconds() {
-        write(new QualifiedMapKey("m", "searlier"), null);
-        run(30_000);
-        VersionedMapEntry logout = write(KEY, null);
-        GossipedReplicationPeerInfo a = twoUnconnectedPeers().get(0);
-        run(15_000);
-        assertThat(published).isEmpty();
-
-        announce(
-                a,
-                ReplicationGossipKeys.UNREACHABLE_KEY,
-                ReplicationGossipKeys.unreachableValue(List.of(SELF), Long.MAX_VALUE));
-        run(100);
-
-        assertThat(fallback.isBackfilling()).isFalse();
-        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, removal(logout)));
-    }
-
-    @Test
-    void theRemovalsForANewReaderDisplaceNoValues() {
-        for (int i = 0; i < 85; i++) {
-            write(new QualifiedMapKey("m", "skept" + i), "v".repeat(1_000));
-        }
-        for (int i = 0; i < 1_000; i++) {
-            write(new QualifiedMapKey("m", "sremoved" + i), null);
-        }
-        GossipedReplicationPeerInfo a = twoUnconnectedPeers().get(0);
-        announce(
-                a,
-                ReplicationGossipKeys.UNREACHABLE_KEY,
-                ReplicationGossipKeys.unreachableValue(List.of(SELF), Long.MAX_VALUE));
-
-        run(15_000);
-
-        assertThat(fallback.omitted()).isZero();
-        assertThat(published).hasSize(85);
-    }
-
-    @Test
     void aResponseThatOvertakesAnEntryDoesNotEndTheWaitAfterAPause() {
         GossipedReplicationPeerInfo a = old("a");
         announce(a, ReplicationGossipKeys.ENDPOINT_KEY, ReplicationGossipKeys.endpointValue(1, null));
