@@ -11,6 +11,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Release;
 import io.gossip.consistent.internal.state.StateMachineResponse.AcquireResult;
 import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
 import io.gossip.transport.internal.timer.TimerHandle;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class LockAcquireReleaseTracker {
     private final Map<LockRequest, Long> lostInUse = new LinkedHashMap<>();
 
     private long waitingCharacters;
+    private long finishedReleases;
     private long nextRequestId = 1;
     private long highestToken;
     private int ticks;
@@ -228,7 +230,9 @@ public final class LockAcquireReleaseTracker {
 
         private void sendRelease() {
             if (session != 0 && session == client.session()) {
-                client.submit(new Release(lock, number), RaftGroupClient.NO_TIMEOUT);
+                client.submit(new Release(lock, number), RaftGroupClient.NO_TIMEOUT)
+                        .response
+                        .whenComplete((done, failure) -> finishedReleases++);
             }
         }
 
@@ -293,12 +297,41 @@ public final class LockAcquireReleaseTracker {
         return waiting.isEmpty() ? -1 : held.size() + deferred.size();
     }
 
-    /** Handles the grants that are listed in the response to a session's keep-alive. */
-    public void keepAliveCompleted(long session, Renewal response) {
+    /** {@return the number of releases that have an outcome} */
+    public long finishedReleases() {
+        return finishedReleases;
+    }
+
+    /**
+     * Handles the grants that are listed in the response to a session's keep-alive.
+     *
+     * @param releasesBefore the {@link #finishedReleases()} when the keep-alive was first sent
+     */
+    public void keepAliveCompleted(long session, long releasesBefore, Renewal response) {
+        if (session == client.session()
+                && releasesBefore == finishedReleases
+                && listsReleasedLock(response)
+                && !client.hasLockCalls()) {
+            // The response has no lock names, so only the expiry of the session can free the lock.
+            environment.error(
+                    "The Raft group has lost an acknowledged release of a lock, so this member gives up all its locks."
+                            + " Other writes may be lost too. Check whether a voter was started from an older copy of its directory");
+            client.endSession(session);
+            return;
+        }
         response.tokens().forEach((request, token) -> granted(session, request, token));
         if (lease.isFresh()) {
             List.copyOf(deferred).forEach(request -> request.granted(request.token));
         }
+    }
+
+    private boolean listsReleasedLock(Renewal response) {
+        Set<Long> listed = new HashSet<>(response.tokens().keySet());
+        listed.removeIf(waiting::containsKey);
+        if (!listed.isEmpty()) {
+            held.forEach(request -> listed.remove(request.number));
+        }
+        return !listed.isEmpty();
     }
 
     /** {@return whether the application has called {@link HeldLock#lost} on a held lock} */

@@ -287,6 +287,12 @@ public final class RaftGroupClient {
         return inFlight.containsKey(number);
     }
 
+    /** {@return whether an acquire or a release has no outcome yet} */
+    boolean hasLockCalls() {
+        return !allCalls(call -> call.command instanceof Acquire || call.command instanceof Release)
+                .isEmpty();
+    }
+
     private boolean hasCalls() {
         return !queue.isEmpty() || !inFlight.isEmpty();
     }

@@ -4,12 +4,17 @@ package io.gossip.consistent.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Reply;
 import io.gossip.consistent.internal.message.ConsistentDataMessageCodec;
 import io.gossip.consistent.internal.simulation.SimulatedGroupTestBase;
 import io.gossip.consistent.internal.simulation.SimulatedWorld.Machine;
 import io.gossip.consistent.internal.state.StateMachineOperation.Acquire;
+import io.gossip.consistent.internal.state.StateMachineResponse.Done;
+import io.gossip.consistent.internal.state.StateMachineResponse.Renewal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,5 +100,58 @@ class LockRequestTest extends SimulatedGroupTestBase {
         world.run(100);
 
         assertThat(await(leader.member.acquire("lock", 0)).token()).isGreaterThan(held.token());
+    }
+
+    @Test
+    void aLockWhoseReleaseTheGroupHasLostBecomesFree() {
+        HeldLock other = await(follower.member.acquire("other", 0));
+        HeldLock held = await(follower.member.acquire("lock", 0));
+        List<ConsistentDataMessage.Call> calls = new ArrayList<>();
+        world.beforeSend((sender, message) -> calls.add((ConsistentDataMessage.Call) message));
+        world.cutLinkOneWay(follower, leader);
+        held.release();
+        world.beforeSend((sender, message) -> {});
+        world.heal();
+        deliver(new Reply(calls.get(0).request().number(), Outcome.SUCCESS, leader.name, new Done().encode()));
+
+        CompletableFuture<HeldLock> request = follower.member.acquire("lock", 60_000);
+        CompletableFuture<HeldLock> rival = leader.member.acquire("other", 60_000);
+        world.runUntil(other.lost()::isDone, LEASE_MILLIS);
+        world.run(LEASE_MILLIS / 2);
+        assertThat(rival).as("the holder has time to stop").isNotDone();
+
+        assertThat(await(request).token()).isGreaterThan(held.token());
+        assertThat(world.errors).singleElement().asString().contains("older copy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRenewalFromBeforeAReleaseCostsNoLock(boolean isReleaseConfirmed) {
+        HeldLock other = await(follower.member.acquire("other", 0));
+        HeldLock held = await(follower.member.acquire("lock", 0));
+        List<Long> keepAlives = new ArrayList<>();
+        world.beforeSend((sender, message) -> {
+            if (sender == follower && keepAlives.isEmpty() && message instanceof ConsistentDataMessage.Call call) {
+                keepAlives.add(call.request().number());
+                world.cutLinkOneWay(follower, leader);
+            }
+        });
+        world.runUntil(() -> !keepAlives.isEmpty(), LEASE_MILLIS);
+        world.heal();
+        held.release();
+        if (isReleaseConfirmed) {
+            world.run(100);
+        }
+
+        Renewal renewal = new Renewal(true, true, Map.of(1L, other.token(), 2L, held.token()));
+        deliver(new Reply(keepAlives.get(0), Outcome.SUCCESS, leader.name, renewal.encode()));
+        world.run(2 * LEASE_MILLIS);
+
+        assertThat(other.lost()).isNotDone();
+        assertThat(world.errors).isEmpty();
+    }
+
+    private void deliver(Reply reply) {
+        follower.member.received(leader.name, ConsistentDataMessageCodec.write(reply));
     }
 }
