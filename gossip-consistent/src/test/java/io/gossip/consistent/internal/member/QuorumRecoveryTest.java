@@ -70,6 +70,21 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         assertThat(increment(successor)).isEqualTo(2);
     }
 
+    /** This is why a crashed voter is removed at once, even without a replacement. */
+    @Test
+    void losesNothingIfASecondVoterRestartsSoonAfterACrash() {
+        List<Machine> others = start(1, settings(3), 3);
+        Machine leader = world.leader();
+        others.remove(leader);
+        increment(leader);
+        world.run(1_000);
+        world.kill(others.get(0));
+        world.run(3_000);
+
+        assertThat(increment(world.restart(others.get(1)))).isEqualTo(2);
+        assertThat(world.errors).isEmpty();
+    }
+
     /** A known limit of rejecting firewalls. The leader's log names two voters, and one of them has ended. */
     @Test
     void needsAnOperatorIfAVoterEndsDuringTheRemovalOfOneThatOnlySeemsCrashed() {
