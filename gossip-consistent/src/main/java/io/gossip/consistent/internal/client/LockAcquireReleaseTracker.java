@@ -297,7 +297,7 @@ public final class LockAcquireReleaseTracker {
         return waiting.isEmpty() ? -1 : held.size() + deferred.size();
     }
 
-    /** {@return the number of releases that have an outcome} */
+    /** {@return the number of releases that have an outcome, plus that of the locks that were given up without one} */
     public long finishedReleases() {
         return finishedReleases;
     }
@@ -308,7 +308,8 @@ public final class LockAcquireReleaseTracker {
      * @param releasesBefore the {@link #finishedReleases()} when the keep-alive was first sent
      */
     public void keepAliveCompleted(long session, long releasesBefore, Renewal response) {
-        if (session == client.session()
+        if (session != 0
+                && session == client.session()
                 && releasesBefore == finishedReleases
                 && listsReleasedLock(response)
                 && !client.hasLockCalls()) {
@@ -420,6 +421,7 @@ public final class LockAcquireReleaseTracker {
     private void loseHeldLocks() {
         List<LockRequest> requests = List.copyOf(held);
         held.clear();
+        finishedReleases += requests.size();
         requests.forEach(LockRequest::lose);
     }
 }

@@ -129,6 +129,35 @@ class LockRequestTest extends SimulatedGroupTestBase {
     void aRenewalFromBeforeAReleaseCostsNoLock(boolean isReleaseConfirmed) {
         HeldLock other = await(follower.member.acquire("other", 0));
         HeldLock held = await(follower.member.acquire("lock", 0));
+        long keepAlive = loseKeepAlive();
+        held.release();
+        if (isReleaseConfirmed) {
+            world.run(100);
+        }
+
+        Renewal renewal = new Renewal(true, true, Map.of(1L, other.token(), 2L, held.token()));
+        deliver(new Reply(keepAlive, Outcome.SUCCESS, leader.name, renewal.encode()));
+        world.run(2 * LEASE_MILLIS);
+
+        assertThat(other.lost()).isNotDone();
+        assertThat(world.errors).isEmpty();
+    }
+
+    @Test
+    void aRenewalFromBeforeALeaveReportsNoLoss() {
+        HeldLock held = await(follower.member.acquire("lock", 0));
+        long keepAlive = loseKeepAlive();
+        CompletableFuture<?> left = follower.member.leave();
+
+        Renewal renewal = new Renewal(true, true, Map.of(1L, held.token()));
+        deliver(new Reply(keepAlive, Outcome.SUCCESS, leader.name, renewal.encode()));
+        await(left);
+
+        assertThat(world.errors).isEmpty();
+    }
+
+    /** {@return the number of the follower's next keep-alive, which does not arrive} */
+    private long loseKeepAlive() {
         List<Long> keepAlives = new ArrayList<>();
         world.beforeSend((sender, message) -> {
             if (sender == follower && keepAlives.isEmpty() && message instanceof ConsistentDataMessage.Call call) {
@@ -138,17 +167,7 @@ class LockRequestTest extends SimulatedGroupTestBase {
         });
         world.runUntil(() -> !keepAlives.isEmpty(), LEASE_MILLIS);
         world.heal();
-        held.release();
-        if (isReleaseConfirmed) {
-            world.run(100);
-        }
-
-        Renewal renewal = new Renewal(true, true, Map.of(1L, other.token(), 2L, held.token()));
-        deliver(new Reply(keepAlives.get(0), Outcome.SUCCESS, leader.name, renewal.encode()));
-        world.run(2 * LEASE_MILLIS);
-
-        assertThat(other.lost()).isNotDone();
-        assertThat(world.errors).isEmpty();
+        return keepAlives.get(0);
     }
 
     private void deliver(Reply reply) {
