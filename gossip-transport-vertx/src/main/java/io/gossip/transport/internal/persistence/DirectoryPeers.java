@@ -60,8 +60,9 @@ final class DirectoryPeers {
         }
     }
 
-    /** {@return the list to store} */
+    /** {@return the list to store} In a full list, the own address displaces the peer that was seen least recently. */
     List<Peer> withOwnAddress(List<Peer> peers) {
-        return Stream.concat(peers.stream(), Stream.of(ownEntry())).toList();
+        return Stream.concat(peers.stream().limit(RejoinPeerTracker.MAX_PEERS - 1), Stream.of(ownEntry()))
+                .toList();
     }
 }
