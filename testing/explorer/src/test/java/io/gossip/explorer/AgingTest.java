@@ -152,6 +152,8 @@ class AgingTest {
     @Test
     void theVotersForgetSinceWhenAMemberThatHasLeftWasStopping() {
         Fleet.run(SEED, fleet -> {
+            String deadlines = "StopDeadlines.dueNanos";
+            fleet.options.setDeadNodeGraceMillis(GRACE.toMillis());
             fleet.start(3, 0);
             String leader = fleet.group(fleet.data.get(0)).leader();
             Member follower = fleet.data.stream()
@@ -166,10 +168,10 @@ class AgingTest {
 
             fleet.simulation.await(follower.stop());
             fleet.data.remove(follower);
-            fleet.simulation.sleep(ofSeconds(20));
+            assertThat(total(census(fleet.data), deadlines)).isPositive();
+            fleet.simulation.sleep(GRACE.multipliedBy(2));
 
-            assertThat(total(census(fleet.data), "VoterChangeExecutor.stoppingSinceNanos"))
-                    .isZero();
+            assertThat(total(census(fleet.data), deadlines)).isZero();
         });
     }
 
