@@ -275,6 +275,26 @@ class MapToGossipFallbackCoordinatorTest implements MapReplicatorEnvironment, Go
         assertThat(fallback.isServedBy(a)).isTrue();
     }
 
+    /** A known limit: the backfill ends without the removals that the stalled connection did not carry. */
+    @Test
+    void aRemovalJustBeforeTheFallbackFollowsOnlyTheStaleValue() {
+        VersionedMapEntry logout = write(KEY, null);
+        GossipedReplicationPeerInfo a = twoUnconnectedPeers().get(0);
+        run(15_000);
+        announce(
+                a,
+                ReplicationGossipKeys.UNREACHABLE_KEY,
+                ReplicationGossipKeys.unreachableValue(List.of(SELF), Long.MAX_VALUE));
+        run(100);
+        assertThat(fallback.isBackfilling()).isFalse();
+        assertThat(published).isEmpty();
+
+        fallback.keyChanged(a, GOSSIP_KEY, "1  =ssession");
+        run(100);
+
+        assertThat(published).containsExactly(Map.entry(GOSSIP_KEY, removal(logout)));
+    }
+
     @Test
     void aResponseThatOvertakesAnEntryDoesNotEndTheWaitAfterAPause() {
         GossipedReplicationPeerInfo a = old("a");
