@@ -295,6 +295,22 @@ class MapTest {
         });
     }
 
+    @Test
+    void aMemberWhoseClockWasSetBackDuringASuspendServesNoSessionThatHasEnded() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            Member suspended = members.get(1);
+            simulation.await(call(members.get(0), map -> map.put("logged out", "bob")));
+            suspended.host().suspend().endAfter(ofSeconds(40));
+            suspended.host().jumpClock(Duration.ofHours(-1));
+            call(members.get(0), map -> map.remove("logged out"));
+
+            simulation.sleep(ofSeconds(40));
+
+            assertThat(read(simulation, suspended, "logged out")).isNull();
+        });
+    }
+
     @ParameterizedTest(name = "the last member never saw it live: {0}")
     @ValueSource(booleans = {false, true})
     void aMachineThatWasLostLongAgoNeitherFailsNorDelaysAStop(boolean isLastMemberNew) {

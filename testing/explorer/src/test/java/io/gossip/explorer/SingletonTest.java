@@ -58,14 +58,15 @@ class SingletonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aSuspendedHolderStopsWithinASecondEvenWithoutContact(boolean isLeader) {
+    @CsvSource({"false, 0", "true, 0", "false, -1", "true, -1"})
+    void aSuspendedHolderStopsWithinASecondEvenWithoutContact(boolean isLeader, int clockStepHours) {
         Simulation.run(1, simulation -> {
             SingletonCluster cluster = new SingletonCluster(simulation, 3, 1);
             Member holder = runAt(simulation, cluster, isLeader);
             Future<Void> lost = watchLock(simulation, holder);
 
             Fault suspend = holder.host().suspend();
+            holder.host().jumpClock(ofHours(clockStepHours));
             simulation.sleep(ofSeconds(20));
             simulation.network().partition(List.of(holder.host()));
             suspend.end();

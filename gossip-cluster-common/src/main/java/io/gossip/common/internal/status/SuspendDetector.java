@@ -3,8 +3,8 @@ package io.gossip.common.internal.status;
 
 /**
  * Detects that the machine may have been suspended. In a suspend, the monotonic clock stands still and the wall clock does
- * not. A forward step of the wall clock looks the same, so the result is only a reason to ask the other members. Not
- * thread-safe.
+ * not. A forward step of the wall clock looks the same, so the result is only a reason to ask the other members. A backward
+ * step can hide a suspend of unknown length, and counts like a forward one. Not thread-safe.
  */
 public final class SuspendDetector {
     /** A smaller difference between the clocks is the delay between reading them, or a correction of the wall clock. */
@@ -20,6 +20,7 @@ public final class SuspendDetector {
     public long advance(long monotonicMillis, long wallMillis) {
         long uncountedMillis = wallMillis - monotonicMillis - offsetMillis;
         offsetMillis += uncountedMillis;
-        return uncountedMillis > TOLERANCE_MILLIS ? uncountedMillis : 0;
+        long stepMillis = Math.abs(uncountedMillis);
+        return stepMillis > TOLERANCE_MILLIS ? stepMillis : 0;
     }
 }

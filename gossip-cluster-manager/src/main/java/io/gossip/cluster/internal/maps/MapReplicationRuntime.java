@@ -99,6 +99,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private volatile boolean mayLag;
     private volatile int position;
     private volatile long upToDateUntilMillis = Long.MIN_VALUE;
+    private volatile long upToDateFromWallMillis = Long.MIN_VALUE;
     private volatile long upToDateUntilWallMillis = Long.MIN_VALUE;
 
     public MapReplicationRuntime(
@@ -330,6 +331,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** {@link #isUpToDate} reads in the opposite order, so it never pairs a new wall time with an old monotonic one. */
     private void publishUpToDate() {
         upToDateUntilMillis = replica.upToDateUntilMillis();
+        upToDateFromWallMillis = replica.upToDateFromWallMillis();
         upToDateUntilWallMillis = replica.upToDateUntilWallMillis();
     }
 
@@ -432,13 +434,17 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         ticker.cancel();
         replica.close();
         upToDateUntilMillis = Long.MAX_VALUE;
+        upToDateFromWallMillis = Long.MIN_VALUE;
         upToDateUntilWallMillis = Long.MAX_VALUE;
         onTick.run();
     }
 
     /** {@return false while this member is paused, or catching up after a pause or a suspend; from any thread} */
     public boolean isUpToDate() {
-        return wallMillis() <= upToDateUntilWallMillis && nowMillis() <= upToDateUntilMillis;
+        long wallMillis = wallMillis();
+        return wallMillis <= upToDateUntilWallMillis
+                && wallMillis >= upToDateFromWallMillis
+                && nowMillis() <= upToDateUntilMillis;
     }
 
     /** {@return whether the writes of a live member may arrive late, as of the last tick; from any thread} */

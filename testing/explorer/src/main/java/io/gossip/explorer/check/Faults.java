@@ -112,12 +112,12 @@ final class Faults {
                 .anyMatch(life -> life.hasCrashed() && life.ended <= to && life.ended >= from - SETTLE_MILLIS);
     }
 
-    /** {@return whether the node of a process thawed, or its wall clock stepped forward, in an interval} */
+    /** {@return whether the node of a process thawed, or its wall clock stepped, in an interval} */
     boolean hasResumed(Life life, double from, double to) {
         return history.disturbances.stream().anyMatch(fault -> {
             Action action = fault.step().action();
             boolean isJump = action == Action.JUMP_CLOCK;
-            double time = isJump && fault.step().amount() > 0 ? fault.from() : fault.to();
+            double time = isJump && fault.to() > to ? fault.from() : fault.to();
             return (isJump || (action.freezes() && hitsData(fault)))
                     && fault.hits(life)
                     && Math.max(from, life.started) <= time

@@ -532,9 +532,10 @@ public final class MapReplicator {
         return Math.max(0, lastTickMillis + TICK_MILLIS - monotonicMillis);
     }
 
-    /** In a suspend, only the wall clock advances. A step of that clock looks the same, and costs one synchronization. */
+    /** In a suspend, only the wall clock advances. A step of that clock looks the same or hides it, and costs one synchronization. */
     private boolean hasPaused(long monotonicMillis, long wallMillis) {
-        return monotonicMillis - lastTickMillis > PAUSE_MILLIS || wallMillis - lastTickWallMillis > PAUSE_MILLIS;
+        return monotonicMillis - lastTickMillis > PAUSE_MILLIS
+                || Math.abs(wallMillis - lastTickWallMillis) > PAUSE_MILLIS;
     }
 
     private void advanceClocks(long monotonicMillis, long wallMillis) {
@@ -605,6 +606,11 @@ public final class MapReplicator {
     /** {@return the same limit as {@link #upToDateUntilMillis} on the wall clock, which also advances in a suspend} */
     public long upToDateUntilWallMillis() {
         return lastTickWallMillis + PAUSE_MILLIS;
+    }
+
+    /** {@return the earliest wall time at which this member may serve reads} A step back can hide a suspend. */
+    public long upToDateFromWallMillis() {
+        return lastTickWallMillis - PAUSE_MILLIS;
     }
 
     /** Disconnecting a peer that is still synchronizing would only make it start again. */
