@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows what a member does while it cannot write to its {@code consistent-data-dir}, and afterwards. */
@@ -92,6 +93,42 @@ class FailedDiskTest {
             cluster.start(0, 1);
             assertThat(cluster.counter(0)).isEqualTo(5);
             assertThat(cluster.status(0).group()).isEqualTo(group);
+        });
+    }
+
+    @ParameterizedTest(name = "{0} members, restarted: {1}")
+    @CsvSource({"1, false", "1, true", "2, false", "3, false"})
+    void aBootstrapThatNoDiskHasStoredCompletesWithoutAnOperator(int size, boolean restarts) {
+        DurableCluster.run(cluster -> {
+            int[] hosts = IntStream.range(0, size).toArray();
+            cluster.options.setExpectedMembers(size);
+            if (size == 1) {
+                cluster.options.setSeedNodes(List.of()).setListenAddress("0.0.0.0:7280");
+            }
+            cluster.start(hosts);
+            List<Fault> faults = IntStream.of(hosts)
+                    .mapToObj(host -> cluster.host(host).disk().fill())
+                    .toList();
+            cluster.await(() ->
+                    IntStream.of(hosts).allMatch(host -> cluster.problems(host).contains(Kind.DISK_FAILED)));
+            assertThat(cluster.status(0).leader()).isNull();
+            if (restarts) {
+                cluster.options.addSeedNode("members.test:7280");
+                cluster.start(1); // it would remember a group that it has heard of
+                cluster.sleep(2);
+                cluster.options.setSeedNodes(List.of());
+                cluster.powerOff(0);
+            }
+
+            faults.forEach(Fault::end);
+            if (restarts) {
+                cluster.start(0);
+            }
+
+            assertThat(cluster.add(0, 5)).isEqualTo(5);
+            cluster.options.addSeedNode("members.test:7280");
+            cluster.start(4);
+            assertThat(cluster.counter(4)).isEqualTo(5);
         });
     }
 

@@ -69,6 +69,7 @@ public final class GroupStorage {
     /** Ends a {@link #failure}. The member's group may have changed meanwhile, and is stored again by the next {@link #remember}. */
     void recover(Journal.Opened opened) {
         failure = null;
+        requested = stored; // a group that was given up may be bootstrapped again
         use(opened);
         environment.storage().setWithdrawn(false);
     }

@@ -73,7 +73,7 @@ final class GroupSwitcher {
     private final LocalReplica local;
     private final JournalRetry retry;
 
-    /** The last group that this member has started itself. */
+    /** The last group that this member has started as its only voter. */
     private @Nullable String founded;
 
     private @Nullable String otherGroup;
@@ -119,9 +119,21 @@ final class GroupSwitcher {
         environment.info("This member can write to its consistent-data-dir again");
         member.wake.run();
         follow(opened.journal());
+        RaftReplicaServer stopped = local.lastServer();
         local.recover(opened);
         update(groups.peers());
+        if (stopped != null && replica() == null && lacksInviter(stopped)) {
+            becomeVoter(stopped.initialVoters(), 0); // refused if it has ever been stored
+        }
         refresh();
+    }
+
+    /** Initial voters invite each other, unless all their disks have failed. A sole one is a founder, and has given up its group. */
+    private boolean lacksInviter(RaftReplicaServer stopped) {
+        return stopped.self().equals(new VoterId(self, 0))
+                && stopped.initialVoters().members().size() > 1
+                && stopped.group().equals(group())
+                && groups.peers().leader(group()) == null;
     }
 
     /** Joins the stored group if this member has none, and withdraws when the journal fails. */
@@ -413,7 +425,6 @@ final class GroupSwitcher {
     /** {@return whether the new group has maps or counters} */
     private boolean replaceGroup(
             GroupSuccession.Group next, List<List<StateMachineSnapshotEntry>> exportedState, boolean isAutomatic) {
-        founded = next.name();
         moveTo(next);
         becomeVoter(new InitialRaftGroupConfiguration(next.name(), List.of(self)), 0, exportedState);
         RaftReplicaServer voter = replica();
@@ -444,6 +455,9 @@ final class GroupSwitcher {
                 ? local.becomeRunning(initialVoters, admission, exportedState)
                 : local.adopt(initialVoters, new VoterId(predecessor, 0));
         if (hasStarted) {
+            if (admission == 0 && initialVoters.members().equals(List.of(self))) {
+                founded = initialVoters.group();
+            }
             refresh();
         }
     }
