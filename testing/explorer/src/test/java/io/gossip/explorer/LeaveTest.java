@@ -76,7 +76,7 @@ class LeaveTest {
     }
 
     @ParameterizedTest(name = "silent for {0} s before the stop")
-    @ValueSource(ints = {0, 20})
+    @ValueSource(ints = {0, 20, 59})
     void aVoterWaitsForASilentOneThatReturns(int seconds) {
         Simulation.run(1, simulation -> {
             List<Member> members = voters(simulation, 2);
@@ -173,12 +173,13 @@ class LeaveTest {
         });
     }
 
-    @Test
-    void theMapsUseTheirWholeLimitForASilentMember() {
+    @ParameterizedTest(name = "silent for {0} s before the stop")
+    @ValueSource(ints = {20, 59})
+    void theMapsUseTheirWholeLimitForASilentMember(int seconds) {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 2, new GossipNodeOptions());
-            isolate(simulation, members.get(1)).endAfter(ofSeconds(38));
-            simulation.sleep(ofSeconds(20));
+            isolate(simulation, members.get(1)).endAfter(ofSeconds(seconds + 18));
+            simulation.sleep(ofSeconds(seconds));
             simulation.await(logIn(members.get(0)));
 
             simulation.await(members.get(0).stop());

@@ -4,7 +4,12 @@ package io.gossip.common.internal.lifecycle;
 import io.gossip.core.internal.table.Member;
 import java.util.concurrent.TimeUnit;
 
-/** Decides which silent members a leaving member waits for, with its map entries and with its Raft vote alike. */
+/**
+ * Decides which silent members a leaving member waits for, with its map entries and with its Raft vote alike.
+ *
+ * <p>The age of a loss is taken at the start of the leave. Otherwise a wait could end before its limit, just as a partition heals.
+ * Times in nanoseconds are monotonic.
+ */
 public final class Patience {
     /** The key of a member whose process exits. It is nobody's heir, but unlike a closing member, it still gets all its messages. */
     public static final String DRAINING_KEY = "gossip:draining";
@@ -29,13 +34,15 @@ public final class Patience {
     }
 
     /** {@return whether a leaving member may hope that this one takes its data} */
-    public static boolean mayInherit(Member member, long monotonicNanos) {
-        return !isStopping(member) && mayRespond(member, monotonicNanos);
+    public static boolean mayInherit(Member member, long leaveStartNanos, long nowNanos) {
+        return !isStopping(member) && mayRespond(member, leaveStartNanos, nowNanos);
     }
 
     /** {@return whether a member is live, or may only be paused or cut off for a while} */
-    public static boolean mayRespond(Member member, long monotonicNanos) {
-        long limitNanos = member.wasEverLive() ? RECENT_NANOS : NEWLY_LISTED_NANOS;
-        return member.isLive() || (!member.isProbablyGone() && monotonicNanos - member.changedAtNanos() < limitNanos);
+    public static boolean mayRespond(Member member, long leaveStartNanos, long nowNanos) {
+        boolean isRecent = member.wasEverLive()
+                ? leaveStartNanos - member.changedAtNanos() < RECENT_NANOS
+                : nowNanos - member.changedAtNanos() < NEWLY_LISTED_NANOS;
+        return member.isLive() || (!member.isProbablyGone() && isRecent);
     }
 }

@@ -19,6 +19,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -52,10 +53,14 @@ final class LeaveMapHandoverBarrier {
         this.node = node;
         this.maps = maps;
         this.statusRecorder = statusRecorder;
-        this.heirs = Heirs.seek(node, maps, isFinal);
+        Environment environment = Environment.of(context.owner());
+        long waitedMillis = maps.replica().runningMillis() - leaveStartMillis;
+        long leaveStartNanos = environment.nanoTime() - TimeUnit.MILLISECONDS.toNanos(waitedMillis);
+        this.heirs = Heirs.seek(node, maps, leaveStartNanos, isFinal);
         this.handover = new Handover(leaveStartMillis, maps.replica().runningMillis());
         this.noticeMillis = maps.replica().runningMillis() + Patience.NOTICE_MILLIS;
-        this.seeds = new SeedSearch(node, Environment.of(context.owner()), Patience::mayInherit);
+        this.seeds =
+                new SeedSearch(node, environment, (member, now) -> Patience.mayInherit(member, leaveStartNanos, now));
     }
 
     /** {@return completes when the member may stop; fails with a {@link TimeoutException} if a candidate has not taken the entries} */

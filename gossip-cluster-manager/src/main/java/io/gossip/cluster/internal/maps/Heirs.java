@@ -19,19 +19,21 @@ import java.util.List;
 public final class Heirs {
     private final MapReplicationRuntime maps;
     private final FallbackReceipts receipts;
+    private final long leaveStartNanos;
     private final boolean isFinal;
 
-    private Heirs(GossipNode node, MapReplicationRuntime maps, boolean isFinal) {
+    private Heirs(GossipNode node, MapReplicationRuntime maps, long leaveStartNanos, boolean isFinal) {
+        this.leaveStartNanos = leaveStartNanos;
         this.isFinal = isFinal;
         this.maps = maps;
         this.receipts = new FallbackReceipts(node);
     }
 
     /** Begins to offer the entries. From now on, this member is nobody's heir. Unless the offer {@code isFinal}, writes go on. */
-    public static Heirs seek(GossipNode node, MapReplicationRuntime maps, boolean isFinal) {
+    public static Heirs seek(GossipNode node, MapReplicationRuntime maps, long leaveStartNanos, boolean isFinal) {
         maps.replica().markLeaving();
         maps.fallback().markLeaving();
-        return new Heirs(node, maps, isFinal);
+        return new Heirs(node, maps, leaveStartNanos, isFinal);
     }
 
     /** Advances the handover; {@return proceed if an heir has everything, or if there is nothing to hand over} */
@@ -93,7 +95,7 @@ public final class Heirs {
     /** {@return the members that could still become heirs, even if they are silent now} */
     public List<NodeIdentity> candidates() {
         return staying().stream()
-                .filter(member -> member.mayRespond(maps.nowMillis()))
+                .filter(member -> member.mayRespond(leaveStartNanos, maps.nowMillis()))
                 .map(GossipedReplicationPeerInfo::identity)
                 .toList();
     }

@@ -50,6 +50,7 @@ final class Leave {
     private @Nullable Drain drain;
     private @Nullable CompletableFuture<Void> memberSearch;
     private @Nullable CompletableFuture<Void> afterVote;
+    private long startNanos;
     private boolean isStopped;
     private boolean hasTimedOut;
 
@@ -74,6 +75,7 @@ final class Leave {
     void begin(boolean awaitsLostHandlers) {
         memberSearch = null; // that of a drain may be old
         flush.reset();
+        startNanos = environment.nanoTime();
         departure = new Departure(ticker.runningMillis(), awaitsLostHandlers);
         ticker.wake();
     }
@@ -81,6 +83,7 @@ final class Leave {
     /** Begins the drain of a member whose process exits; {@return completes when the process may end} */
     CompletableFuture<Void> drain() {
         if (drain == null) {
+            startNanos = departure == null ? environment.nanoTime() : startNanos;
             drain = new Drain(ticker.runningMillis());
             ticker.wake();
         }
@@ -241,7 +244,8 @@ final class Leave {
         Set<String> awaited = awaited();
         List<String> voters =
                 keeping != null ? keeping.electors() : node != null && node.knowsVoters() ? node.voters() : List.of();
-        boolean hasSuccessor = environment.isHeirStarting() || awaited.stream().anyMatch(this::stays);
+        boolean hasSuccessor =
+                environment.isHeirStarting(startNanos) || awaited.stream().anyMatch(this::stays);
         // Members that all drain keep their votes, so none of them will be alone.
         boolean isLast = isAlone || (departure == null && !hasSuccessor);
         return new Departure.Facts(
@@ -263,7 +267,7 @@ final class Leave {
                         && !voters.contains(other)
                         && environment.storage().isDurable(other));
         return new Departure.Kept(
-                hasSpare || environment.isHeirStarting() || (hasSuccessor && voter.hasSurplusVoter()),
+                hasSpare || environment.isHeirStarting(startNanos) || (hasSuccessor && voter.hasSurplusVoter()),
                 !staying.isEmpty(),
                 isLedBy(staying, voter),
                 flush.missing(staying).isEmpty());
@@ -279,7 +283,8 @@ final class Leave {
     /** {@return the members that can vote, and are live or may return} */
     private Set<String> awaited() {
         Set<String> awaited = member.candidates.get();
-        awaited.addAll(new PeerRaftRoleTable(environment.returningMembers(), Set.of()).outside(groups.rivals()));
+        awaited.addAll(
+                new PeerRaftRoleTable(environment.returningMembers(startNanos), Set.of()).outside(groups.rivals()));
         return awaited;
     }
 
@@ -303,7 +308,8 @@ final class Leave {
     /** {@return whether a seed node may still respond} One that has just restarted can be ready and still unknown. */
     private boolean askSeeds(RaftReplicaServer node) {
         if (memberSearch == null && node.hasState()) {
-            memberSearch = node.hasData() && !isDurable() ? environment.findHeirs() : environment.findMembers();
+            memberSearch =
+                    node.hasData() && !isDurable() ? environment.findHeirs(startNanos) : environment.findMembers();
             if (!memberSearch.isDone()) {
                 memberSearch.thenRun(this::stopIfReleased);
             }

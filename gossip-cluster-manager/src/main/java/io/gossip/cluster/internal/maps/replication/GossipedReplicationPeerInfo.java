@@ -56,8 +56,8 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
     }
 
     /** {@return whether a leaving member should wait for this one, at a time on the clock of the maps} */
-    public boolean mayRespond(long nowMillis) {
-        return Patience.mayRespond(member, originNanos + TimeUnit.MILLISECONDS.toNanos(nowMillis));
+    public boolean mayRespond(long leaveStartNanos, long nowMillis) {
+        return Patience.mayRespond(member, leaveStartNanos, originNanos + TimeUnit.MILLISECONDS.toNanos(nowMillis));
     }
 
     /** {@return whether the member is live and has a cluster manager} */
