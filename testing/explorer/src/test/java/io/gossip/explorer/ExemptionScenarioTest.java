@@ -133,6 +133,32 @@ class ExemptionScenarioTest {
         passes(scenario, Checker.EVENT_BUS);
     }
 
+    /** A known limit of the gossip fallback. It begins between members 1 and 2 while their writes wait for a copy at member 3. */
+    @Test
+    void aRemovalThatIsPendingWhenTheFallbackBeginsIsNotPublished() {
+        Scenario scenario = Scenario.of(1, 5, Seeds.ALL)
+                .withoutConsistentData()
+                .with(Trait.PATIENT_DEFAULTS)
+                .startAll()
+                .sleep(2_000)
+                .split(3, 28_000)
+                .blockPeerPort(1, 28_000)
+                .blockPeerPort(2, 28_000)
+                .sleep(8_000)
+                .blockPeerPort(3, 20_000);
+        for (int i = 0; i < 6; i++) {
+            scenario = scenario.delay(3, 1, 500).sleep(1_000); // each event raises the clients' rate
+        }
+
+        // It takes the removal of a session that only members 4 and 5 have, so that no stale value is published.
+        assertThat(LongStream.rangeClosed(1, 20)
+                        .mapToObj(scenario::withRandomSeed)
+                        .map(run -> passes(run, Checker.READ_YOUR_WRITES).verdict(Checker.READ_YOUR_WRITES))
+                        .flatMap(verdict -> verdict.forgiven().keySet().stream())
+                        .anyMatch(pardon -> pardon.reason() == Reason.REMOVED_BEFORE_FALLBACK))
+                .isTrue();
+    }
+
     /** A known limit of suspended machines. */
     @Test
     void aSuspendProlongsTheWaitForTheFirstBootstrap() {

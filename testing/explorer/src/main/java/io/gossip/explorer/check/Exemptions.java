@@ -42,6 +42,8 @@ public final class Exemptions {
         LOWER_GENERATION,
         /** With small datagrams on a slow link, a member's registrations were queued behind its entries of the gossip fallback. */
         BEHIND_FALLBACK,
+        /** The gossip fallback began while a removal waited for its acknowledgement, and so publishes it only against a stale value. */
+        REMOVED_BEFORE_FALLBACK,
         /** The earlier group of two voters had lost one of them before it ever had a leader, so it had no data. */
         NEVER_LED,
         /** A hiccup left a connection of the bus idle for so long that a firewall forgot it, with the messages in it. */

@@ -31,14 +31,19 @@ final class SessionExemptions {
         this.joins = joins;
     }
 
-    /** {@return why a write may be acknowledged before a member has it} The writer must say so, and must have a cause. */
+    /** {@return why a write may be acknowledged before a member has it} The writer must have a cause, and say so, except in one known limit. */
     @Nullable
     Reason forMiss(Operation write, Life other) {
         if (joins.areStrangers(write.life, other, write.invoked)) {
             return Reason.STRANGERS;
         }
-        return Reason.CUT_OFF.when(write.lagging.contains(other)
-                && !faults.areConnected(write.life, other, write.invoked, write.returned));
+        if (faults.areConnected(write.life, other, write.invoked, write.returned)) {
+            return null;
+        }
+        return write.lagging.contains(other)
+                ? Reason.CUT_OFF
+                : Reason.REMOVED_BEFORE_FALLBACK.when(
+                        write.kind == Operation.Kind.SESSION_REMOVE && write.newFallbackReaders.contains(other));
     }
 
     /** {@return why a read may be stale} Its member must have missed that very write. */

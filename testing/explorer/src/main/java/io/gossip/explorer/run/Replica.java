@@ -4,6 +4,7 @@ package io.gossip.explorer.run;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.cluster.internal.lifecycle.ClusterManagerRuntime;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
+import io.gossip.cluster.internal.maps.fallback.MapToGossipFallbackCoordinator;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionVector;
@@ -12,11 +13,13 @@ import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.status.Ports;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Replica {
     private final GossipClusterManager manager;
     private @Nullable LocalMapEntryStore store;
+    private @Nullable MapToGossipFallbackCoordinator fallback;
     private @Nullable GossipNode node;
 
     Replica(GossipClusterManager manager) {
@@ -36,8 +40,10 @@ final class Replica {
     void attach() {
         if (store == null
                 && read(GossipClusterManager.class, "runtime", manager) instanceof ClusterManagerRuntime runtime) {
-            store = ((MapReplicationRuntime) Objects.requireNonNull(read(ClusterManagerRuntime.class, "maps", runtime)))
-                    .store();
+            MapReplicationRuntime maps =
+                    (MapReplicationRuntime) Objects.requireNonNull(read(ClusterManagerRuntime.class, "maps", runtime));
+            store = maps.store();
+            fallback = maps.fallback();
             node = (GossipNode) read(ClusterManagerRuntime.class, "node", runtime);
         }
     }
@@ -84,6 +90,12 @@ final class Replica {
                         instanceof ClusterManagerStatusRecorder.Source source
                 ? source.summary().laggingMembers()
                 : List.of();
+    }
+
+    /** {@return the members for which this one publishes its writes through the gossip fallback} */
+    Set<NodeIdentity> fallbackReaders() {
+        attach();
+        return fallback == null ? Set.of() : fallback.readers();
     }
 
     /** {@return the value of a private field} */

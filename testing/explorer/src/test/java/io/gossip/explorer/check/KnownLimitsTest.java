@@ -72,6 +72,27 @@ class KnownLimitsTest extends ForgedHistory {
         assertFails(Checker.AVAILABILITY);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void theStartOfTheFallbackExcusesOnlyAPendingRemovalAtAReaderThatIsCutOff(int missing) {
+        Operation removal = missAtNewReader(succeed(one, 50, Operation.Kind.SESSION_REMOVE, null, null));
+        disturb(Action.CUT, 1, 2, 35, 20);
+        assertExcused(Checker.READ_YOUR_WRITES, Reason.REMOVED_BEFORE_FALLBACK);
+
+        switch (missing) {
+            case 0 -> removal.newFallbackReaders.set(0, three);
+            case 1 -> history.disturbances.clear();
+            default -> missAtNewReader(succeed(one, 51, Operation.Kind.SESSION_PUT, "value", null));
+        }
+        assertFails(Checker.READ_YOUR_WRITES);
+    }
+
+    private Operation missAtNewReader(Operation write) {
+        write.missedBy.add(two);
+        write.newFallbackReaders.add(two);
+        return write;
+    }
+
     private void failRequest(Life sender, Life owner, double seconds) {
         owner.nodeId = "owner";
         fail(sender, seconds, Operation.Kind.KEYED_REQUEST, "body").owner = owner.nodeId;
