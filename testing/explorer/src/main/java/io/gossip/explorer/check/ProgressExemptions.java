@@ -4,6 +4,7 @@ package io.gossip.explorer.check;
 import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
 
 import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
@@ -21,6 +22,9 @@ final class ProgressExemptions {
 
     /** Voters remember up to three false alarms, and forget one each minute. */
     private static final long ADAPTATION_MILLIS = 180_000;
+
+    /** The election timeout, less the interval of the heartbeats. */
+    private static final long ALARM_MILLIS = 800;
 
     private final History history;
     private final Faults faults;
@@ -111,25 +115,37 @@ final class ProgressExemptions {
     }
 
     private boolean hasAdaptedElection(@Nullable Group group, double from, double to) {
-        if (group == null
-                || group.votersAt(to).all().stream()
-                        .allMatch(voter -> voter.options.getOperationTimeout().isZero())) {
+        if (group == null) {
             return false;
         }
         boolean lacksLeader = group.votersDuring(from, to).stream()
                 .anyMatch(voters ->
                         voters.leader() == null || voters.leader().ended <= to || faults.isVictim(voters.leader(), to));
         return lacksLeader
-                && history.disturbances.stream()
-                                .filter(fault -> fault.to() <= to
-                                        && fault.to() >= from - ADAPTATION_MILLIS
-                                        && Faults.hitsData(fault))
-                                .filter(fault -> group.votersDuring(fault.from(), fault.to()).stream()
-                                        .map(Group.Voters::leader)
-                                        .filter(Objects::nonNull)
-                                        .anyMatch(fault::hits))
-                                .count()
-                        >= 2;
+                && group.votersAt(to).all().stream()
+                        .filter(voter -> !voter.options.getOperationTimeout().isZero())
+                        .anyMatch(voter -> falseAlarms(group, voter, from, to) >= 2);
+    }
+
+    /** {@return how many recent faults can have made a voter miss a running leader} Its own pauses count only if it takes part in the election. */
+    private long falseAlarms(Group group, Life voter, double from, double to) {
+        boolean elects = group.has(voter, to) && !faults.isAbsent(voter, to, to);
+        return history.disturbances.stream()
+                .filter(fault -> fault.to() <= to && fault.to() >= from - ADAPTATION_MILLIS && Faults.hitsData(fault))
+                .filter(fault -> (elects && isLongPause(fault, voter))
+                        || group.votersDuring(fault.from(), fault.to()).stream()
+                                .map(Group.Voters::leader)
+                                .filter(Objects::nonNull)
+                                .anyMatch(fault::hits))
+                .count();
+    }
+
+    private static boolean isLongPause(Disturbance fault, Life voter) {
+        Action action = fault.step().action();
+        return (action == Action.PAUSE || action == Action.STALL_NODE)
+                && fault.hits(voter)
+                && fault.from() >= voter.started
+                && fault.to() - fault.from() >= ALARM_MILLIS;
     }
 
     /** {@return why a member that has been ready may fail readiness} A fault at a peer counts only once that peer is back with writes that it missed. */

@@ -68,6 +68,21 @@ class OutageRulesTest extends ForgedHistory {
     }
 
     @Test
+    void aFollowerDelaysAnElectionOnlyAfterTwoLongPausesOfItsOwnAndWithTheSetting() {
+        end(one, 50, Life.Ending.CRASHED);
+        fail(three, 50, Operation.Kind.LOCK, null);
+        disturb(Action.PAUSE, 2, 0, 20, 1);
+        disturb(Action.PAUSE, 2, 0, 30, 1);
+        assertFails(Checker.AVAILABILITY);
+
+        two.options.setDefaults("0.7");
+        assertExcused(Checker.AVAILABILITY, Reason.ADAPTED_ELECTION);
+
+        history.disturbances.get(1).cutShort(30_799);
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
     void aStoppingVoterMustNotBeReleasedInFavourOfOneThatWasLostBefore() {
         end(three, 100.2, Life.Ending.STOPPED);
         first.voters.put(100_150.0, voters(one, two));
