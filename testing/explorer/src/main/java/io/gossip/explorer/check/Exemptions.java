@@ -58,7 +58,7 @@ public final class Exemptions {
         NO_MAJORITY,
         /** The member held a lock or ran a singleton, or had just lost one, so its operations must not outlast its lease. */
         HELD_LOCK,
-        /** Faults had hit the leader repeatedly, so voters with {@code operation-timeout} took longer to replace it than a lock request waits. */
+        /** Faults had hit the leader or paused a voter repeatedly, so voters with {@code operation-timeout} took longer to replace it than a lock request waits. */
         ADAPTED_ELECTION,
         /** The leader was slow or partly cut off, which need not cause an election. */
         LEADER_IMPAIRED,
