@@ -226,6 +226,9 @@ final class DigestMembershipUpdater {
             if (member.isArchived()) {
                 members.departed.listedByPeer(member);
             }
+            if (!member.isLive() && context.level() != SourceAddressTrustTracker.Level.UNVERIFIED) {
+                members.heartbeats.catchUp(slot, heartbeat, context.nowNanos());
+            }
         }
         if (!isDirect && !needsValidation(slot, ordinary, heartbeat, context.level())) {
             return;

@@ -12,6 +12,7 @@ import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,28 @@ class HandshakeTest {
             relayed = relay.afterRelayed(0, relayed, heartbeat(node), 10, i * step.toNanos());
             assertThat(relayed).isEqualTo(heartbeat(node));
         }
+    }
+
+    @Test
+    void relaysTheLastHeartbeatOfAnEndedMemberInOneStepOnceAPeerRepeatsItAndTheRateAllows() {
+        VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
+        VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.gossipInterval(Duration.ofSeconds(1)), 9);
+        var ended = cluster.scriptedPeer(8).identity("ended", 1);
+        LongSupplier relayed = () -> node.with(a -> a.node(ended)).orElseThrow().heartbeat();
+        cluster.run(Duration.ofSeconds(2));
+        seed.syn(node, VirtualCluster.entry(ended, 200));
+        seed.syn(node, VirtualCluster.entry(ended, 400));
+
+        cluster.run(Duration.ofSeconds(5));
+        seed.syn(node, VirtualCluster.entry(ended, 400));
+        assertThat(relayed.getAsLong()).as("too early").isEqualTo(216);
+
+        cluster.run(Duration.ofSeconds(5));
+        cluster.scriptedPeer(7).syn(node, VirtualCluster.entry(ended, 400));
+        assertThat(relayed.getAsLong()).as("from an unverified sender").isEqualTo(216);
+
+        seed.syn(node, VirtualCluster.entry(ended, 400));
+        assertThat(relayed.getAsLong()).isEqualTo(400);
     }
 
     @Test

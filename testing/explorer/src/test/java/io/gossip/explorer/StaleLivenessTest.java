@@ -176,6 +176,34 @@ class StaleLivenessTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aMemberThatCameAndWentDuringThePauseOfASeedNodeIsNotLiveForLaterOnes(int seed) {
+        Simulation.run(seed, simulation -> {
+            List<Member> members = start(simulation, 3, false);
+            Host paused = members.get(0).host();
+            Host brief = simulation.addHost("brief");
+            Fault pause = members.get(0).pause();
+            simulation.network().cut(paused, brief);
+            Member lost = brief.startNode(seededBy(members.get(1).host()));
+            simulation.sleep(ofSeconds(5));
+            NodeIdentity identity = node(lost).self();
+            brief.powerOff();
+            simulation.sleep(ofSeconds(2));
+            pause.end();
+            simulation.sleep(ofSeconds(60));
+
+            Member joiner = simulation.addHost("joiner").startNode(seededBy(paused));
+            simulation.sleep(ofSeconds(3));
+
+            assertThat(live(simulation, joiner)).doesNotContain(identity).hasSize(4);
+        });
+    }
+
+    private static GossipNodeOptions seededBy(Host seed) {
+        return new GossipNodeOptions().setLifeLine(false).addSeedNode(seed.gossipAddress());
+    }
+
     private static List<Member> start(Simulation simulation, int size, boolean hasLifeLine) {
         List<Host> hosts = IntStream.range(0, size)
                 .mapToObj(number -> simulation.addHost("m" + number))

@@ -83,13 +83,17 @@ public final class HeartbeatForwardingRiseLimiter {
      * @param usualPerSecond the positive rate to assume for a member whose own rate is not known yet
      */
     public long afterRelayed(int member, long relayed, long accepted, int usualPerSecond, long nowNanos) {
-        int rate = perSecond[member] == 0 ? usualPerSecond : perSecond[member];
-        long grown = timed[member] ? grown(HEADROOM * (long) rate, nowNanos - creditNanos[member]) : 0;
-        long available = Math.max(1, credit[member] + grown);
+        long available = Math.max(1, available(member, usualPerSecond, nowNanos));
         long gap = accepted - relayed;
         long step = gap >= 0 && gap <= available ? gap : available;
         storeCredit(member, available - step, nowNanos);
         return relayed + step;
+    }
+
+    /** Returns by how much the relayed heartbeat may rise now. */
+    public long available(int member, int usualPerSecond, long nowNanos) {
+        int rate = perSecond[member] == 0 ? usualPerSecond : perSecond[member];
+        return credit[member] + (timed[member] ? grown(HEADROOM * (long) rate, nowNanos - creditNanos[member]) : 0);
     }
 
     private void storeCredit(int member, long left, long nowNanos) {

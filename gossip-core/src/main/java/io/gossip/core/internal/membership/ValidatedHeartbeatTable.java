@@ -106,6 +106,20 @@ public final class ValidatedHeartbeatTable {
     }
 
     /**
+     * Raises the relayed heartbeat of a member that is not live to one that a peer relays, if that is not above the accepted one.
+     * After a member's end, no increase closes that gap, and each new node would take the two values for a sign of life. Steps
+     * would look like one too, so this waits until the limiter allows the whole increase.
+     */
+    public void catchUp(int slot, long heartbeat, long nowNanos) {
+        long gap = heartbeat - cluster.heartbeat(slot);
+        if (Long.compareUnsigned(heartbeat, cluster.heartbeat(slot)) > 0
+                && Long.compareUnsigned(heartbeat, accepted(slot)) <= 0
+                && Long.compareUnsigned(gap, Math.max(0, riseLimiter.available(slot, usualPerSecond, nowNanos))) <= 0) {
+            relay(slot, heartbeat, nowNanos);
+        }
+    }
+
+    /**
      * Moves the relayed heartbeat towards an accepted one in steps, because Rust members cannot recover from a forged
      * value.
      */
