@@ -17,6 +17,9 @@ final class BusRules {
     /** The time within which a message arrives over a working link, which may first have to connect. */
     private static final long TRANSIT_MILLIS = 500;
 
+    /** The time in which the routing thread applies an update. */
+    private static final long ROUTING_MILLIS = 1;
+
     private BusRules() {}
 
     static Verdict check(History history, Exemptions exemptions) {
@@ -48,7 +51,7 @@ final class BusRules {
                     boolean hasArrived =
                             message.mode == BusMessage.Mode.REQUEST ? message.isAnswered : !receivers.isEmpty();
                     Reason reason = consumers.stream()
-                            .map(consumer -> forChoice(message, consumer, exemptions))
+                            .map(consumer -> forChoice(message, consumer, history, exemptions))
                             .filter(Objects::nonNull)
                             .findFirst()
                             .orElse(null);
@@ -95,9 +98,10 @@ final class BusRules {
     }
 
     /** {@return why a message may be lost if the sender chooses a consumer} */
-    private static @Nullable Reason forChoice(BusMessage message, Subscription consumer, Exemptions exemptions) {
+    private static @Nullable Reason forChoice(
+            BusMessage message, Subscription consumer, History history, Exemptions exemptions) {
         Life life = consumer.life;
-        if (message.knownCrashes.contains(life)
+        if (hasDetected(message, life, history)
                 || !life.runsWithin(message.sent - Checker.SETTLE_MILLIS, message.sent + TRANSIT_MILLIS)) {
             return null;
         }
@@ -108,6 +112,16 @@ final class BusRules {
         return stays(consumer, message) || isKnownToBeGone
                 ? forLink(message, consumer, exemptions)
                 : Reason.MEMBERS_CHANGED;
+    }
+
+    /** {@return whether the sender's bus had to know of a crash} It learns of it one thread switch after the node. */
+    private static boolean hasDetected(BusMessage message, Life crashed, History history) {
+        return message.knownCrashes.contains(crashed)
+                && (!message.isRouteQueued
+                        || history.messages.stream()
+                                .anyMatch(earlier -> earlier.life.equals(message.life)
+                                        && earlier.sent + ROUTING_MILLIS <= message.sent
+                                        && earlier.knownCrashes.contains(crashed)));
     }
 
     private static @Nullable Reason forLink(BusMessage message, Subscription consumer, Exemptions exemptions) {

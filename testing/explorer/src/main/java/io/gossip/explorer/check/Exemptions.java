@@ -68,7 +68,7 @@ public final class Exemptions {
         DISKS_LOST,
         /** A replica took part in Raft after it had resumed from files that lacked what it had promised. This excuses harm to users only if a property of Raft was violated. */
         OLDER_COPY,
-        /** The member's disk was full or failing during its start. */
+        /** The member's disk was full or failing during its start, or those of all voters were while an entry should have aged. */
         DISK_BROKEN,
         /** Durability begins with a group's first acknowledged operation. */
         NOTHING_ACKNOWLEDGED,

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for entries that expire or are cleared. A wrong wall clock excuses nothing. */
@@ -57,7 +58,8 @@ final class ExpiryRules {
                 .filter(clear -> put.returned() <= clear.invoked() && clear.returned() <= read.invoked())
                 .toList();
         boolean isCleared = !between.isEmpty();
-        boolean isExpired = read.invoked() > put.returned() + put.ttlMillis() + LATE_MILLIS;
+        double overdueMillis = read.invoked() - (put.returned() + put.ttlMillis() + LATE_MILLIS);
+        boolean isExpired = overdueMillis > 0;
         boolean isValid = read.returned() < put.invoked() + put.ttlMillis() - EARLY_MILLIS
                 && clears.stream()
                         .noneMatch(clear -> put.invoked() <= clear.returned() && clear.invoked() <= read.returned());
@@ -70,9 +72,13 @@ final class ExpiryRules {
                     && between.stream().allMatch(clear -> forGroups(clear, read, exemptions) != null)) {
                 reason = forGroups(between.get(0), read, exemptions);
             }
+            Harm harm = reason == null ? Harm.STALE_READ : Harm.LOST_CONSISTENT_DATA;
+            if (reason == null && put.isConsistent() && !isCertain) {
+                reason = Reason.DISK_BROKEN.when(overdueMillis <= downMillis(put, read, history));
+            }
             verdict.judge(
                     read.isFound() == isValid,
-                    reason == null ? Harm.STALE_READ : Harm.LOST_CONSISTENT_DATA,
+                    harm,
                     isCertain || reason != null
                             ? reason
                             : forTransfer(
@@ -85,6 +91,20 @@ final class ExpiryRules {
                                     exemptions),
                     () -> put + ". Then " + (isCleared ? "the map was cleared, and " : "") + read);
         }
+    }
+
+    /** {@return for how long between two calls broken disks may have kept all voters down} A time to live stands still meanwhile. */
+    private static long downMillis(CacheCall put, CacheCall read, History history) {
+        Group group = read.life().groupAt(read.returned() + History.SAMPLE_MILLIS);
+        if (group == null || !history.hasDisks) {
+            return 0;
+        }
+        return History.SAMPLE_MILLIS
+                * DoubleStream.iterate(
+                                put.returned(), time -> time < read.invoked(), time -> time + History.SAMPLE_MILLIS)
+                        .filter(time -> group.votersAt(time).all().stream()
+                                .allMatch(voter -> history.isHealing(voter, time, time)))
+                        .count();
     }
 
     private static @Nullable Reason forGroups(CacheCall write, CacheCall read, Exemptions exemptions) {

@@ -22,6 +22,9 @@ public final class BusMessage {
     /** The crashed processes that the sender's cluster manager no longer listed. */
     public final List<Life> knownCrashes = new ArrayList<>();
 
+    /** Whether an update of the address was on its way from the sender's node to its routing thread. */
+    public boolean isRouteQueued;
+
     /** Whether a request got the reply that belongs to it. */
     public boolean isAnswered;
 

@@ -82,6 +82,8 @@ final class BusClients {
         history.lives.stream()
                 .filter(life -> life.hasCrashed() && !listed.contains(life.vertxId))
                 .forEach(message.knownCrashes::add);
+        message.isRouteQueued = ((Map<?, ?>) Fields.get(application.member().manager(), "listeners", "queuedUpdates"))
+                .containsKey(address);
         int number = history.messages.size();
         history.messages.add(message);
         application
