@@ -102,9 +102,19 @@ final class ExpiryRules {
         return History.SAMPLE_MILLIS
                 * DoubleStream.iterate(
                                 put.returned(), time -> time < read.invoked(), time -> time + History.SAMPLE_MILLIS)
-                        .filter(time -> group.votersAt(time).all().stream()
-                                .allMatch(voter -> history.isHealing(voter, time, time)))
+                        .filter(time -> isDown(group, time, history))
                         .count();
+    }
+
+    /** Healing ends early when the group completes an operation that began after the last fault of a disk. */
+    private static boolean isDown(Group group, double time, History history) {
+        List<Life> voters = group.votersAt(time).all();
+        return voters.stream().allMatch(voter -> history.isHealing(voter, time, time))
+                && history.operations.stream()
+                        .filter(operation -> group.name.equals(operation.group) && operation.kind.isConsistent())
+                        .filter(operation -> operation.hasSucceeded() && operation.returned <= time)
+                        .allMatch(operation -> voters.stream()
+                                .anyMatch(voter -> history.hasBrokenDisk(voter, operation.invoked, time)));
     }
 
     private static @Nullable Reason forGroups(CacheCall write, CacheCall read, Exemptions exemptions) {

@@ -141,7 +141,8 @@ public final class History {
         return hasBrokenDisk(life, Math.min(from, life.leaving) - HEALING_MILLIS, to);
     }
 
-    private boolean hasBrokenDisk(Life life, double from, double to) {
+    /** {@return whether a process had a full or failing disk at some time in an interval} */
+    public boolean hasBrokenDisk(Life life, double from, double to) {
         return hasDisks
                 && disturbances.stream()
                         .anyMatch(fault -> fault.step().action().breaksDisk()

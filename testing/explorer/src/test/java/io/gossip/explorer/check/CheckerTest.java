@@ -467,6 +467,19 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void aBackwardStepOfTheClockExcusesASessionReadOnlyDuringTheCatchUpOfAMemberThatIsCutOff() {
+        disturb(Action.JUMP_CLOCK, 1, -60_000, 45, 60);
+        fail(one, 55, SESSION_GET, null).returned = 63_000;
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.ISOLATE, 1, 0, 45, 30);
+        assertExcused(Checker.AVAILABILITY, Reason.RESUMED);
+
+        fail(one, 55.1, SESSION_GET, null).returned = 63_100;
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
     void aCutBetweenTwoFollowersLeavesAMajority() {
         fail(one, 51, MAP_GET, null);
         disturb(Action.CUT, 2, 3, 45, 20);

@@ -7,10 +7,12 @@ import io.gossip.explorer.history.CacheCall;
 import io.gossip.explorer.history.CacheCall.Method;
 import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.Life;
+import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The rules allow for the lag of the routes and of the group's clock, and for no more. */
@@ -49,6 +51,19 @@ class LagRulesTest extends ForgedHistory {
         breakDisk(Action.FAIL_DISK, 3);
         assertExcused(Checker.EXPIRY, Reason.DISK_BROKEN);
         cache(Method.GET, 137_200);
+        assertFails(Checker.EXPIRY);
+    }
+
+    @Test
+    void aTimeToLiveRunsAgainWhenTheGroupCompletesAnOperation() {
+        history.hasDisks = true;
+        cache(Method.PUT, 100_000);
+        cache(Method.GET, 120_000); // 8 s overdue
+        IntStream.rangeClosed(1, 3).forEach(member -> breakDisk(Action.FILL_DISK, member));
+        succeed(one, 103, Operation.Kind.LOCK, null, null); // A full disk need not stop the group at once.
+        succeed(one, 110, Operation.Kind.LOCK, null, null);
+        assertExcused(Checker.EXPIRY, Reason.DISK_BROKEN);
+        succeed(one, 109, Operation.Kind.LOCK, null, null);
         assertFails(Checker.EXPIRY);
     }
 
