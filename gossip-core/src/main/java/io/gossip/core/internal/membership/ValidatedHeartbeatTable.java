@@ -107,7 +107,7 @@ public final class ValidatedHeartbeatTable {
 
     /**
      * Raises the relayed heartbeat of a member that is not live to one that a peer relays, if that is not above the accepted one.
-     * After a member's end, no increase closes that gap, and each new node would take the two values for a sign of life. Steps
+     * After a member's end, no increase closes that gap, and each new node would take the two values for a heartbeat increase. Steps
      * would look like one too, so this waits until the limiter allows the whole increase.
      */
     public void catchUp(int slot, long heartbeat, long nowNanos) {
