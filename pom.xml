@@ -602,6 +602,8 @@
             <quiet>true</quiet>
             <additionalJOptions>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <!-- On JDK 17, Javadoc reads the sources of a named module in the default charset, despite its option -encoding. -->
+              <additionalJOption>-J-Dfile.encoding=UTF-8</additionalJOption>
             </additionalJOptions>
             <notimestamp>true</notimestamp>
             <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
