@@ -58,6 +58,12 @@ import org.jspecify.annotations.Nullable;
 final class NodeStarter {
     private static final long MAX_GENERATION = -1; // unsigned
 
+    /**
+     * A generation that is ahead of the clock grows by a random step, so that two starts from one copy of a directory get different
+     * identities. Steps of at most a second let the clock catch up.
+     */
+    private static final long GENERATION_STEPS = 1_000;
+
     private final NodeEventLoopContext context;
     private final Environment environment;
     private final GossipNodeOptions options;
@@ -444,7 +450,7 @@ final class NodeStarter {
         requireOwnStore(new MemberMemory.Owner(options.getClusterId(), nodeId));
         long generation = persisted
                 .highestGeneration()
-                .map(highest -> generationAbove(highest.value()))
+                .map(highest -> generationAbove(highest.value(), random))
                 .orElseGet(() -> options.getGeneration() == null ? clock.millis() : options.getGeneration());
         options.setGeneration(generation);
         return new NodeIdentity(nodeId, generation, advertised);
@@ -464,7 +470,7 @@ final class NodeStarter {
         });
     }
 
-    private long generationAbove(long highest) {
+    private long generationAbove(long highest, SplittableRandom random) {
         OptionException.unless(
                 highest != MAX_GENERATION,
                 "generation",
@@ -473,7 +479,9 @@ final class NodeStarter {
         Long configured = options.getGeneration();
         if (configured == null) {
             long startTime = clock.millis();
-            return Long.compareUnsigned(startTime, highest) > 0 ? startTime : highest + 1;
+            return Long.compareUnsigned(startTime, highest) > 0
+                    ? startTime
+                    : highest + 1 + Long.remainderUnsigned(random.nextLong(GENERATION_STEPS), MAX_GENERATION - highest);
         }
         OptionException.unless(
                 Long.compareUnsigned(configured, highest) > 0,

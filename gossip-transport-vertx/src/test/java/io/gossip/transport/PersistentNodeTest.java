@@ -60,9 +60,8 @@ class PersistentNodeTest {
         GossipNode second = start(NOW.minusSeconds(86_400), Map.of("configured", "1"));
 
         assertThat(second.self().nodeId()).isEqualTo(first.self().nodeId());
-        assertThat(second.self().generation())
-                .isEqualTo(first.self().generation() + 1)
-                .isEqualTo(NOW.toEpochMilli() + 1);
+        assertThat(first.self().generation()).isEqualTo(NOW.toEpochMilli());
+        assertThat(second.self().generation() - first.self().generation()).isBetween(1L, 1_000L);
         List<KeyMutation> keys = Waiting.result(second.withState(state -> state.keys(second.self(), "")));
         assertThat(keys)
                 .filteredOn(entry -> !ReservedKeys.isReserved(entry.key()))
@@ -178,6 +177,14 @@ class PersistentNodeTest {
                 .hasMessageContaining("generation must be greater than " + NOW.toEpochMilli());
         assertThat(store.isOpen()).as("open after a failed start").isFalse();
         start(NOW, Map.of());
+    }
+
+    @Test
+    void theLastGenerationDoesNotWrapAround() {
+        Waiting.result(Waiting.result(start(options().setGeneration(-2L), NOW, Map.of()))
+                .close());
+
+        assertThat(start(NOW, Map.of()).self().generation()).isEqualTo(-1L);
     }
 
     @Test

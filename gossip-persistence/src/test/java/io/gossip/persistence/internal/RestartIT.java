@@ -140,7 +140,7 @@ class RestartIT {
 
         members.untilAllSeeAll();
         for (String name : FIVE) {
-            assertThat(members.node(name).self().generation()).isEqualTo(clockAhead + 1);
+            assertThat(members.node(name).self().generation()).isBetween(clockAhead + 1, clockAhead + 1_000);
             members.untilAllRead(name, "owner", Optional.of(name));
             assertThat(Waiting.result(members.node(name).snapshot()).seedAddresses())
                     .isEmpty();

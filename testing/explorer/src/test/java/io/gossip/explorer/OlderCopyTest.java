@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Seeds;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.internal.simulation.Port;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +22,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OlderCopyTest {
     private static final int ARCHIVE = 5;
     private static final long LATEST = 25;
+
+    @Test
+    void twoStartsFromOneCopyGetDifferentIdentitiesWhileItsGenerationIsAheadOfTheClock() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
+                .with(Trait.DISKS)
+                .with(Trait.NEW_DEFAULTS)
+                .jumpClock(2, 600_000, 5_000)
+                .startAll()
+                .sleep(6_000)
+                .kill(2)
+                .copyDisk(2)
+                .start(2)
+                .sleep(5_000)
+                .kill(2)
+                .restoreDisk(2)
+                .start(2)
+                .sleep(10_000);
+
+        assertThat(Expect.passes(scenario, Checker.NODE_LEFT).history().lives)
+                .extracting(life -> life.vertxId)
+                .hasSize(5)
+                .doesNotHaveDuplicates();
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
