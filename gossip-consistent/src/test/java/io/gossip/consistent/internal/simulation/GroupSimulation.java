@@ -291,6 +291,10 @@ final class GroupSimulation {
 
     private void finish() {
         faults.awaitEnd();
+        voters.strandedLeader().ifPresent(leader -> {
+            note("an operator restarts the group at " + leader.name); // All invariants must still hold.
+            leader.member.restart(false);
+        });
         await(this::isHealthy);
         load.drain();
         load.checkData();

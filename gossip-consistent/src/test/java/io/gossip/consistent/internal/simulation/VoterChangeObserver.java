@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the messages of a simulation to learn of critical moments, and of the sets of voters that may still be needed. */
 final class VoterChangeObserver {
@@ -32,7 +35,9 @@ final class VoterChangeObserver {
         void reached(Moment moment, Machine sender);
     }
 
-    private record Configuration(long index, List<String> voters) {}
+    /** @param mistakenLeader the leader that removes a running voter with it, because that seems crashed; null for any other change */
+    private record Configuration(
+            long index, List<String> voters, @Nullable Machine mistakenLeader) {}
 
     private final SimulatedWorld world;
     private final Listener listener;
@@ -49,7 +54,7 @@ final class VoterChangeObserver {
 
     void sent(Machine sender, ConsistentDataMessage message) {
         if (message instanceof ConsistentDataMessage.Accept propose && group.isEmpty()) {
-            uncommitted.add(new Configuration(1, propose.initialVoters().members()));
+            uncommitted.add(new Configuration(1, propose.initialVoters().members(), null));
             notifyOnce("proposal " + propose.ballot(), Moment.BOOTSTRAP, sender);
         } else if (message instanceof ConsistentDataMessage.StartReplica vote && vote.admission() == 0) {
             notifyOnce("start " + vote.initialVoters().group(), Moment.BOOTSTRAP, sender);
@@ -79,9 +84,14 @@ final class VoterChangeObserver {
             if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change
                     && entry.getIndex() > request.getCommitIndex()
                     && seen.add(name + " " + entry.getTerm() + " " + entry.getIndex())) {
-                uncommitted.add(new Configuration(entry.getIndex(), names(change.getVotingMembers())));
-                withLearners = names(change.getMembers());
                 boolean isRemoval = change.getMode() == MembershipChangeMode.REMOVE_MEMBER;
+                String member = ((VoterId) change.getEndpoint()).member();
+                boolean isMistake = isRemoval
+                        && sender.member.view().voters().contains(member)
+                        && sender.mistakesForCrashed(member);
+                uncommitted.add(new Configuration(
+                        entry.getIndex(), names(change.getVotingMembers()), isMistake ? sender : null));
+                withLearners = names(change.getMembers());
                 listener.reached(isRemoval ? Moment.REMOVAL : Moment.ADDITION, sender);
             }
         }
@@ -107,10 +117,27 @@ final class VoterChangeObserver {
                 .map(machine -> machine.member.view())
                 .filter(LocalRaftGroupView::votes)
                 .forEach(view -> sets.add(view.voters()));
-        List<String> names = survivors.stream().map(machine -> machine.name).toList();
-        return sets.stream()
-                .allMatch(voters -> voters.isEmpty()
-                        || 2 * voters.stream().filter(names::contains).count() > voters.size());
+        return sets.stream().allMatch(voters -> voters.isEmpty() || isMajority(survivors, voters));
+    }
+
+    private static boolean isMajority(List<Machine> machines, List<String> voters) {
+        return 2
+                        * machines.stream()
+                                .filter(machine -> voters.contains(machine.name))
+                                .count()
+                > voters.size();
+    }
+
+    /**
+     * {@return the leader that has met the known limit of rejecting firewalls} It has begun to remove a running voter that seemed
+     * crashed, and the remaining voters have lost their majority before a commit.
+     */
+    Optional<Machine> strandedLeader() {
+        return uncommitted.stream()
+                .filter(configuration -> !isMajority(world.machines(), configuration.voters))
+                .flatMap(configuration -> Stream.ofNullable(configuration.mistakenLeader))
+                .filter(leader -> !leader.isKilled())
+                .findFirst();
     }
 
     /** {@return whether the cluster has two members, and both know that they are the only voters} */
