@@ -97,7 +97,7 @@ final class JoinExemptions {
         if (!history.hasDisks
                 || one.equals(other)
                 || one.meeting(other) <= from
-                || (keptAddress(one) && keptAddress(other))) {
+                || (keptAddress(one) && keptAddress(other) && (remembers(one, other) || remembers(other, one)))) {
             return false;
         }
         if (history.plainSeed == null && history.seedAddresses.isEmpty()) {
@@ -118,6 +118,18 @@ final class JoinExemptions {
                 .reduce((older, newer) -> newer)
                 .filter(last -> last.address.equals(life.address))
                 .isPresent();
+    }
+
+    /** A directory that moves forgets its peers, so only a meeting between the present addresses counts. */
+    private boolean remembers(Life life, Life other) {
+        return history.lives.stream()
+                .filter(earlier -> isPredecessor(earlier, life))
+                .flatMap(earlier -> earlier.met.keySet().stream())
+                .anyMatch(peer -> peer.member == other.member && peer.address.equals(other.address));
+    }
+
+    private static boolean isPredecessor(Life earlier, Life life) {
+        return earlier.member == life.member && earlier.ended <= life.started && earlier.address.equals(life.address);
     }
 
     /** {@return whether a new member reached a seed node that was in contact with another member} */

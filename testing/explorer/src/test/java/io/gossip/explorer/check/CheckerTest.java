@@ -609,6 +609,24 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void durableVotersAtTheirFormerAddressesAreAMajorityWithoutASeedNodeIfOneHadMetTheOtherThere() {
+        history.hasDisks = true;
+        List.of(one, two, three).forEach(voter -> end(voter, 40, Ending.CRASHED));
+        Life back = startAlone(1, 45);
+        Life other = startAlone(2, 45);
+        first.voters.put(46_000.0, new Group.Voters(Set.of(back, other, three), Set.of(back, other, three), null));
+        List.of(back, other).forEach(voter -> voter.groups.put(46_000.0, first));
+        List.of(one, two).forEach(ended -> ended.met.keySet().removeAll(List.of(back, other)));
+        disturb(Action.STALE_LOOKUPS, 1, 0, 30, 30);
+        fail(back, 51, MAP_GET, null);
+        one.met.clear();
+        assertFails(Checker.AVAILABILITY);
+
+        two.met.remove(one);
+        assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
+    }
+
+    @Test
     void aRecoveryIsLosslessOnlyIfItsFounderWasInEveryQuorum() {
         end(two, 50, Ending.CRASHED);
         end(three, 5, Ending.STOPPED);
