@@ -173,6 +173,20 @@ class ExemptionScenarioTest {
         excused(scenario, Checker.LATENCY, Reason.SUSPENDED_WAIT);
     }
 
+    /** A known limit of slow disks. The election needs both followers, and several flushes in a row. */
+    @Test
+    void aLockRequestCanTimeOutInAnElectionOnSlowDisks() {
+        Scenario scenario = durable(Seeds.ALL)
+                .with(Trait.FULL_WORKLOAD)
+                .slowDisk(1, 390, 6_000)
+                .slowDisk(2, 390, 6_000)
+                .slowDisk(3, 390, 6_000)
+                .sleep(300)
+                .isolate(Scenario.LEADER, 8_000);
+
+        excused(scenario, Checker.AVAILABILITY, Reason.SLOW_DISK);
+    }
+
     /** A known limit of the bootstrap. */
     @Test
     void aPairWhoseBootstrapWasInterruptedReplacesItsFirstGroupAtOnce() {

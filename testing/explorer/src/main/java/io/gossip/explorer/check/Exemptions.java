@@ -60,6 +60,8 @@ public final class Exemptions {
         HELD_LOCK,
         /** Faults had hit the leader or paused a voter repeatedly, so voters with {@code operation-timeout} took longer to replace it than a lock request waits. */
         ADAPTED_ELECTION,
+        /** A lock request met the loss of the leader or a change of voters, and the majority needed a disk whose flushes took a tenth of its timeout. */
+        SLOW_DISK,
         /** The leader was slow or partly cut off, which need not cause an election. */
         LEADER_IMPAIRED,
         /** Voters crashed before other members could take their places. */

@@ -10,8 +10,10 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Action;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ final class ProgressExemptions {
 
     /** The election timeout, less the interval of the heartbeats. */
     private static final long ALARM_MILLIS = 800;
+
+    /** A tenth of the timeout of a lock request. */
+    private static final long SLOW_FLUSH_MILLIS = 300;
 
     private final History history;
     private final Faults faults;
@@ -75,10 +80,13 @@ final class ProgressExemptions {
         }
         if (operation.kind.isConsistent()) {
             Reason outage = groups.forOutage(life, from - Faults.RECONNECT_MILLIS, to);
-            return outage != null
-                    ? outage
-                    : Reason.ADAPTED_ELECTION.when(
-                            operation.kind == Operation.Kind.LOCK && hasAdaptedElection(life.groupAt(to), from, to));
+            Group group = life.groupAt(to);
+            if (outage != null || operation.kind != Operation.Kind.LOCK || group == null) {
+                return outage;
+            }
+            return hasAdaptedElection(group, from, to)
+                    ? Reason.ADAPTED_ELECTION
+                    : Reason.SLOW_DISK.when(changesOnSlowDisk(group, life, from, to));
         }
         if (operation.kind.isOnSession()
                 && faults.hasResumed(life, faults.slowSince(life, from) - CATCH_UP_MILLIS, to)
@@ -114,10 +122,32 @@ final class ProgressExemptions {
         return Reason.BEHIND_FALLBACK.when(gossip.isBehindFallback(sender, owner, from, to));
     }
 
-    private boolean hasAdaptedElection(@Nullable Group group, double from, double to) {
-        if (group == null) {
-            return false;
-        }
+    /** A leader that steps down only because of the slow disk excuses nothing. */
+    private boolean changesOnSlowDisk(Group group, Life life, double from, double to) {
+        Collection<Group.Voters> states = group.votersDuring(from, to);
+        Predicate<Life> isPresent = voter -> voter.ended > to && faults.areConnected(life, voter, to, to);
+        boolean isLeaderLost =
+                states.stream().map(Group.Voters::leader).anyMatch(leader -> leader != null && !isPresent.test(leader));
+        boolean haveVotersChanged = states.stream()
+                        .flatMap(voters -> Stream.of(voters.committed(), voters.latest()))
+                        .distinct()
+                        .count()
+                > 1;
+        return (isLeaderLost || haveVotersChanged)
+                && states.stream()
+                        .anyMatch(voters -> voters.haveMajority(isPresent)
+                                && !voters.haveMajority(isPresent.and(voter -> !hasSlowDisk(voter, from, to))));
+    }
+
+    private boolean hasSlowDisk(Life life, double from, double to) {
+        return history.disturbances.stream()
+                .anyMatch(fault -> fault.step().action() == Action.SLOW_DISK
+                        && fault.step().involves(life.member)
+                        && fault.step().amount() >= SLOW_FLUSH_MILLIS
+                        && fault.overlaps(from, to));
+    }
+
+    private boolean hasAdaptedElection(Group group, double from, double to) {
         boolean lacksLeader = group.votersDuring(from, to).stream()
                 .anyMatch(voters ->
                         voters.leader() == null || voters.leader().ended <= to || faults.isVictim(voters.leader(), to));

@@ -8,6 +8,7 @@ import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.BusMessage;
 import io.gossip.explorer.history.CacheCall;
 import io.gossip.explorer.history.CacheCall.Method;
+import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Hold;
@@ -18,6 +19,7 @@ import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.invariant.LifeCycleInvariants;
 import io.gossip.explorer.scenario.Action;
+import io.gossip.explorer.scenario.Step;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,42 @@ class KnownLimitsTest extends ForgedHistory {
         assertExcused(Checker.EXCLUSION, Reason.STOPPING_AFTER_SUSPEND);
         stopping.stopping++;
         assertFails(Checker.EXCLUSION);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LOCK, 300, true, true",
+        "LOCK, 299, true, false",
+        "LOCK, 300, false, false",
+        "MAP_PUT, 300, true, false"
+    })
+    void aSlowDiskCostsOnlyALockRequestThatMeetsTheLossOfTheLeader(
+            Operation.Kind kind, int flushMillis, boolean isLeaderCutOff, boolean isExcused) {
+        fail(two, 50, kind, null).returned = 53_000;
+        slowDiskOfThree(flushMillis);
+        disturb(Action.ISOLATE, 1, 0, isLeaderCutOff ? 51 : 54, 10);
+
+        if (isExcused) {
+            assertExcused(Checker.AVAILABILITY, Reason.SLOW_DISK);
+        } else {
+            assertFails(Checker.AVAILABILITY);
+        }
+    }
+
+    @Test
+    void aSlowDiskThatTheMajorityNeedsCostsALockRequestOnlyWhileTheVotersChange() {
+        fail(two, 50, Operation.Kind.LOCK, null).returned = 53_000;
+        slowDiskOfThree(300);
+        first.voters.put(10_000.0, voters(one, three));
+        assertFails(Checker.AVAILABILITY);
+        first.voters.put(52_000.0, voters(one, two, three));
+        assertExcused(Checker.AVAILABILITY, Reason.SLOW_DISK);
+        first.voters.put(10_000.0, voters(one, two));
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    private void slowDiskOfThree(int flushMillis) {
+        history.disturbances.add(new Disturbance(new Step(Action.SLOW_DISK, 3, flushMillis, 6_000), Set.of(), 49_000));
     }
 
     @ParameterizedTest
