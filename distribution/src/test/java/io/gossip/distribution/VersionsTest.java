@@ -59,6 +59,16 @@ class VersionsTest {
                         .containsOnly(SourceTree.version()));
     }
 
+    @Test
+    void theDocsNameTheWebClientOfThisBuild() {
+        String version = found("<vertx.version>([^<]+)<", SourceTree.read(SourceTree.path("pom.xml")))
+                .get(0);
+        assertThat(List.of("README.md", "docs/guides/service-discovery.md"))
+                .allSatisfy(
+                        page -> assertThat(found("vertx-web-client:([^`]+)`", SourceTree.read(SourceTree.path(page))))
+                                .containsExactly(version));
+    }
+
     /** They are projects of their own, so that users can copy them. */
     @Test
     void theExampleProjectsNameTheVersionsOfThisBuild() {
