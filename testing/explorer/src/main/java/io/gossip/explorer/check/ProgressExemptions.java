@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -130,21 +131,25 @@ final class ProgressExemptions {
                 states.stream().map(Group.Voters::leader).anyMatch(leader -> leader != null && !isPresent.test(leader));
         boolean haveVotersChanged = states.stream()
                         .flatMap(voters -> Stream.of(voters.committed(), voters.latest()))
+                        .map(voters ->
+                                voters.stream().map(voter -> voter.member).collect(Collectors.toSet()))
                         .distinct()
                         .count()
                 > 1;
         return (isLeaderLost || haveVotersChanged)
+                && to - from < 11 * SLOW_FLUSH_MILLIS
                 && states.stream()
                         .anyMatch(voters -> voters.haveMajority(isPresent)
-                                && !voters.haveMajority(isPresent.and(voter -> !hasSlowDisk(voter, from, to))));
+                                && !voters.haveMajority(isPresent.and(voter -> !hasSlowDisk(voter, to))));
     }
 
-    private boolean hasSlowDisk(Life life, double from, double to) {
+    /** {@return whether a slow flush can have been under way at a time} */
+    private boolean hasSlowDisk(Life life, double time) {
         return history.disturbances.stream()
                 .anyMatch(fault -> fault.step().action() == Action.SLOW_DISK
                         && fault.step().involves(life.member)
                         && fault.step().amount() >= SLOW_FLUSH_MILLIS
-                        && fault.overlaps(from, to));
+                        && fault.overlaps(time - fault.step().amount(), time));
     }
 
     private boolean hasAdaptedElection(Group group, double from, double to) {

@@ -74,6 +74,28 @@ class KnownLimitsTest extends ForgedHistory {
         assertFails(Checker.AVAILABILITY);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aSlowDiskExcusesNeitherARestartNorALateFailureNorOneAfterItsEnd(int change) {
+        Operation request = fail(two, 50, Operation.Kind.LOCK, null);
+        request.returned = 53_000;
+        slowDiskOfThree(300);
+        first.voters.put(10_000.0, voters(one, three));
+        first.voters.put(52_000.0, voters(one, two, three));
+        assertExcused(Checker.AVAILABILITY, Reason.SLOW_DISK);
+
+        switch (change) {
+            case 0 -> {
+                Life restarted = start(1, 10);
+                restarted.groups.put(10_000.0, first);
+                first.voters.put(52_000.0, voters(restarted, three));
+            }
+            case 1 -> request.returned = 53_300;
+            default -> history.disturbances.get(0).cutShort(52_699);
+        }
+        assertFails(Checker.AVAILABILITY);
+    }
+
     private void slowDiskOfThree(int flushMillis) {
         history.disturbances.add(new Disturbance(new Step(Action.SLOW_DISK, 3, flushMillis, 6_000), Set.of(), 49_000));
     }
