@@ -69,6 +69,37 @@ class UnverifiedSenderTest {
     }
 
     @Test
+    void unverifiedSenderCannotAnnounceTheRestartOfALiveMemberOrOfTheReceiver() {
+        VirtualCluster.Node node = cluster.start("a", 1);
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
+        NodeIdentity self = new NodeIdentity("a", node.identity().generation() + 1, VirtualCluster.address(1));
+        VirtualCluster.ScriptedPeer sender = cluster.scriptedPeer(33);
+
+        for (int heartbeat = 5; heartbeat < 8; heartbeat++) {
+            sender.syn(node, entry(self, heartbeat), entry(peer.identity("peer", 2), heartbeat));
+        }
+        assertThat(idsListedBy(node)).containsExactly("a", "peer");
+
+        peer.syn(node, entry(peer.identity("peer", 2), 8));
+        assertThat(idsListedBy(node)).containsExactly("a", "peer", "peer");
+    }
+
+    @Test
+    void successorBehindNatIsAdmittedOnceItsPredecessorIsDead() {
+        VirtualCluster.Node node = cluster.start("a", 1);
+        VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");
+        VirtualCluster.ScriptedPeer nat = cluster.scriptedPeer(33);
+        node.handle(new Input.ProcessGone(peer.identity("peer", 1)));
+
+        for (int heartbeat = 1; heartbeat < 4; heartbeat++) {
+            nat.syn(node, entry(peer.identity("peer", 2), heartbeat));
+        }
+        cluster.run(VirtualCluster.INTERVAL);
+
+        assertThat(node.live()).containsExactly("a", "peer");
+    }
+
+    @Test
     void trustsEverySenderIfAuthenticated() {
         VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.authenticated(true));
 

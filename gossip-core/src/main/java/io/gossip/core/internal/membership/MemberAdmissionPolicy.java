@@ -11,9 +11,11 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.reconcile.Digest;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,10 +101,26 @@ public final class MemberAdmissionPolicy {
             return admit(identity, TrackedMember.Origin.SELF_ANNOUNCED, heartbeat, nowNanos);
         }
         boolean rose = remembered || candidates.hear(identity, heartbeat, nowNanos, random);
-        if (!rose || unverified.isFull()) {
+        if (!rose
+                || unverified.isFull()
+                || (level == SourceAddressTrustTracker.Level.UNVERIFIED && claimsRestart(identity))) {
             return null;
         }
         return admit(identity, TrackedMember.Origin.RELAYED, heartbeat, nowNanos);
+    }
+
+    /**
+     * Returns whether an identity would replace this node or a verified live member, at that member's own address. Gossip goes
+     * to that address anyway, so a real successor can respond for itself.
+     */
+    private boolean claimsRestart(NodeIdentity identity) {
+        return Stream.concat(
+                        Stream.of(members.self.identity()),
+                        members.nodeIds.of(identity).stream()
+                                .filter(member -> member.isLive() && !member.isUnverified())
+                                .map(TrackedMember::identity))
+                .anyMatch(running -> IdentitySuccessionRule.hasTakenNodeId(identity, running)
+                        && IdentitySuccessionRule.hasTakenAddress(identity, running));
     }
 
     private static int nodeIdBytes(NodeIdentity identity) {

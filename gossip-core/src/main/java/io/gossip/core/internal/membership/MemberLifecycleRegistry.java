@@ -50,7 +50,7 @@ public final class MemberLifecycleRegistry {
 
     private GossipConfig config;
     private final EffectBuffer effects;
-    private final SameNodeIdFinder nodeIds;
+    final SameNodeIdFinder nodeIds;
     private final UnverifiedMemberRelayLimiter relayLimiter = new UnverifiedMemberRelayLimiter(this::config);
     private long digestVersion;
     private long livenessVersion;
@@ -228,7 +228,7 @@ public final class MemberLifecycleRegistry {
                 || !detector.isLive(member.slot(), listenedNanos)) {
             return;
         }
-        List<TrackedMember> others = nodeIds.of(member);
+        List<TrackedMember> others = nodeIds.of(member.identity());
         boolean isReplaced = IdentitySuccessionRule.hasTakenNodeId(self.identity(), member.identity())
                 || others.stream()
                         .anyMatch(other -> other.isLive()

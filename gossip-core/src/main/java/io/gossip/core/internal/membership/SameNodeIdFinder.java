@@ -24,15 +24,15 @@ final class SameNodeIdFinder {
     }
 
     /** {@return the other members with the same node id, excluding this node} */
-    List<TrackedMember> of(TrackedMember member) {
+    List<TrackedMember> of(NodeIdentity identity) {
         List<TrackedMember> others = new ArrayList<>(0);
-        for (NodeState node = cluster.before(member.identity());
-                node != null && haveSameNodeId(node, member);
+        for (NodeState node = cluster.before(identity);
+                node != null && haveSameNodeId(node, identity);
                 node = cluster.before(node.identity())) {
             addUnlessSelf(node, others);
         }
-        for (NodeState node = cluster.after(member.identity());
-                node != null && haveSameNodeId(node, member);
+        for (NodeState node = cluster.after(identity);
+                node != null && haveSameNodeId(node, identity);
                 node = cluster.after(node.identity())) {
             addUnlessSelf(node, others);
         }
@@ -46,8 +46,8 @@ final class SameNodeIdFinder {
         }
     }
 
-    private static boolean haveSameNodeId(NodeState node, TrackedMember member) {
-        return node.identity().nodeId().equals(member.identity().nodeId());
+    private static boolean haveSameNodeId(NodeState node, NodeIdentity identity) {
+        return node.identity().nodeId().equals(identity.nodeId());
     }
 
     void warnOfDuplicate(NodeIdentity identity, EffectBuffer effects) {
