@@ -12,6 +12,9 @@ OLDER_RELEASES=$(.ci/lib/baseline --list | sed '$d; s/ .*//')
 # The unit tests of these modules run on real event loops.
 readonly REAL_TIME_MODULES=gossip-transport-vertx,gossip-eventbus,gossip-web
 
+# The unit tests of these modules mostly compute. So do those of gossip-simulator, which all run in the step `large-clusters`.
+readonly VIRTUAL_TIME_MODULES=gossip-core,gossip-consistent,gossip-junit,testing/explorer
+
 on_fixed_ports() { # COMMAND...
   if has_namespaces; then "${ISOLATED[@]}" "$@"; else flock "$LOGS" "$@"; fi
 }
@@ -97,13 +100,17 @@ test_whole() { TEST_JVM=${LONG_JVM[*]} test_modules "$@" surefire:test failsafe:
 # One JVM at a time, because some of these tests have fixed ports.
 test_vertx_suite() { test_modules gossip-cluster-manager '-Dtest=Gossip*IT,JoinAndLeaveIT,!GossipClusterManagerIT' -DforkCount=1 "$@" surefire:test; }
 
-# These two select by exclusion, so that a new module is tested without a change here.
+# These three select by exclusion, so that a new module is tested without a change here.
 test_other_slow() {
   test_units "$(git grep -lF --untracked '@Tag("slow")' -- '*Test.java' | sed 's|/src/.*||' | sort -u |
     grep -vxE "gossip-(core|consistent|simulator|junit)|testing/(explorer|interop|browser-tests)|${REAL_TIME_MODULES//,/|}" | paste -sd ,)"
 }
 
 test_other_integration() { test_integration '!gossip-bom,!gossip-cluster-manager,!gossip-cli,!testing/interop,!testing/browser-tests'; }
+
+test_other_long() { # MAVEN_OPTION...
+  test_whole "!gossip-bom,!gossip-cluster-manager,!gossip-simulator,!${VIRTUAL_TIME_MODULES//,/,!},!testing/interop,!testing/browser-tests" "$@"
+}
 
 test_interop() {
   [[ $SKIP_INTEROP != 1 ]] || skip "as asked: the interop tests"
