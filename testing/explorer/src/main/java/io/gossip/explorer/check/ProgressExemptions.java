@@ -32,6 +32,9 @@ final class ProgressExemptions {
     /** A tenth of the timeout of a lock request. */
     private static final long SLOW_FLUSH_MILLIS = 300;
 
+    /** The timeout of a lock request and a margin. A slow disk excuses no request that waited longer. */
+    private static final long SHORT_REQUEST_MILLIS = 3_300;
+
     private final History history;
     private final Faults faults;
     private final JoinExemptions joins;
@@ -137,7 +140,7 @@ final class ProgressExemptions {
                         .count()
                 > 1;
         return (isLeaderLost || haveVotersChanged)
-                && to - from < 11 * SLOW_FLUSH_MILLIS
+                && to - from < SHORT_REQUEST_MILLIS
                 && states.stream()
                         .anyMatch(voters -> voters.haveMajority(isPresent)
                                 && !voters.haveMajority(isPresent.and(voter -> !hasSlowDisk(voter, to))));
