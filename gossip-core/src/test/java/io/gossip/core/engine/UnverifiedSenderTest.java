@@ -85,6 +85,22 @@ class UnverifiedSenderTest {
     }
 
     @Test
+    void successorBehindNatJoinsWhileItsPredecessorCountsAsLive() {
+        VirtualCluster.Node node = cluster.start("a", 1, 1, Map.of(), b -> b.quickStart(true));
+        VirtualCluster.Node predecessor = cluster.start("peer", 1, 2, Map.of(), b -> b.quickStart(true), 1);
+        cluster.run(Duration.ofSeconds(5));
+        predecessor.stop();
+        cluster.aliases.put(VirtualCluster.address(33), predecessor.address);
+        cluster.sourceAddress = (from, to) -> from.equals(predecessor.address) ? VirtualCluster.address(33) : from;
+
+        VirtualCluster.Node successor = cluster.start("peer", 2, 2, Map.of("k", "new"), b -> b.quickStart(true), 1);
+        cluster.run(VirtualCluster.INTERVAL.multipliedBy(2));
+
+        assertThat(node.with(ClusterAccess::liveNodes)).containsExactly(node.identity(), successor.identity());
+        assertThat(node.valueOf(successor, "k")).isEqualTo("new");
+    }
+
+    @Test
     void successorBehindNatIsAdmittedOnceItsPredecessorIsDead() {
         VirtualCluster.Node node = cluster.start("a", 1);
         VirtualCluster.ScriptedPeer peer = cluster.liveScriptedPeer(node, 9, "peer");

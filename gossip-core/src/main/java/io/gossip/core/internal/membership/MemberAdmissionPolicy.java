@@ -15,6 +15,7 @@ import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.reconcile.Digest;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -103,24 +104,29 @@ public final class MemberAdmissionPolicy {
         boolean rose = remembered || candidates.hear(identity, heartbeat, nowNanos, random);
         if (!rose
                 || unverified.isFull()
-                || (level == SourceAddressTrustTracker.Level.UNVERIFIED && claimsRestart(identity))) {
+                || (level == SourceAddressTrustTracker.Level.UNVERIFIED && claimsRestart(identity, digest))) {
             return null;
         }
         return admit(identity, TrackedMember.Origin.RELAYED, heartbeat, nowNanos);
     }
 
     /**
-     * Returns whether an identity would replace this node or a verified live member, at that member's own address. Gossip goes
-     * to that address anyway, so a real successor can respond for itself.
+     * Returns whether an identity would replace this node or a verified live member, at that member's own address, and may be
+     * a modified copy of it. A real successor learns of its predecessor from the first response, and then lists both.
      */
-    private boolean claimsRestart(NodeIdentity identity) {
+    private boolean claimsRestart(NodeIdentity identity, Digest digest) {
         return Stream.concat(
                         Stream.of(members.self.identity()),
                         members.nodeIds.of(identity).stream()
                                 .filter(member -> member.isLive() && !member.isUnverified())
-                                .map(TrackedMember::identity))
+                                .map(TrackedMember::identity)
+                                .filter(predecessor -> !lists(digest, predecessor)))
                 .anyMatch(running -> IdentitySuccessionRule.hasTakenNodeId(identity, running)
                         && IdentitySuccessionRule.hasTakenAddress(identity, running));
+    }
+
+    private static boolean lists(Digest digest, NodeIdentity identity) {
+        return IntStream.range(0, digest.size()).mapToObj(digest::identity).anyMatch(identity::equals);
     }
 
     private static int nodeIdBytes(NodeIdentity identity) {
