@@ -230,7 +230,7 @@ final class DigestMembershipUpdater {
                 members.heartbeats.catchUp(slot, heartbeat, context.nowNanos());
             }
         }
-        if (!isDirect && !needsValidation(slot, ordinary, heartbeat, context.level())) {
+        if (!isAtSource && !needsValidation(slot, ordinary, heartbeat, context.level())) {
             return;
         }
         double phi = members.detector.phi(slot, context.listenedNanos());

@@ -8,6 +8,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,5 +54,31 @@ class SuccessorRelayTest {
         assertThat(node.events)
                 .contains(new ClusterEvent.MemberAlive(successor))
                 .doesNotContain(new ClusterEvent.MemberAlive(old));
+    }
+
+    @Test
+    void memberThatListsAnInventedSuccessorBecomesLiveByItsOwnHeartbeats() {
+        seed.syn(node, entry(old, 100));
+
+        beatBesideInventedSuccessor();
+
+        assertThat(node.with(ClusterAccess::liveNodes)).contains(old);
+    }
+
+    @Test
+    void removedMemberThatListsAnInventedSuccessorRefutesItsForgedHeartbeat() {
+        seed.syn(node, entry(old, 1L << 40));
+        assertThat(node.<Boolean>with(access -> access.remove(old))).isTrue();
+
+        beatBesideInventedSuccessor();
+
+        assertThat(node.with(ClusterAccess::liveNodes)).contains(old);
+    }
+
+    private void beatBesideInventedSuccessor() {
+        for (int heartbeat = 101; heartbeat <= 120; heartbeat++) {
+            place.syn(node, entry(old, heartbeat), entry(place.identity("old", 6), 1));
+            cluster.run(VirtualCluster.INTERVAL);
+        }
     }
 }
