@@ -8,6 +8,7 @@ import io.gossip.core.engine.RefusedWriteException.Reason;
 import io.gossip.core.engine.VirtualCluster.Node;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.message.Message;
 import io.gossip.core.reconcile.Digest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writers and receivers at the state limit. */
 @Tag("slow")
@@ -248,6 +250,33 @@ class StateLimitTest {
         assertThat(stats(node).evictions()).isPositive();
 
         assertThat(unconfirmed(owner)).contains("n1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void doesNotShowSkippedVersionsToASuccessorWhosePredecessorCountsAsLive(boolean readsAhead) {
+        protocol = ProtocolChoice.V0;
+        Node node = start(1, LIMIT);
+        VirtualCluster.ScriptedPeer place = cluster.liveScriptedPeer(node, 9, "old");
+        NodeIdentity successor = place.identity("new", 2);
+        List<KeyMutation> tooLarge = List.of(new KeyMutation("late", value(), 1, EntryStatus.SET));
+        fill(node, "k", 103);
+        place.syn(node, VirtualCluster.entry(successor, 1));
+        place.ack(node, new NodeDelta(successor, 0, 0, tooLarge, 1));
+        assertThat(stats(node).evictions()).isPositive();
+        place.inbox.clear();
+
+        if (readsAhead) {
+            place.ack(node, new NodeDelta(place.identity("old", 1), 0, 0, tooLarge, 1));
+            cluster.run(VirtualCluster.INTERVAL);
+        } else {
+            place.syn(node, VirtualCluster.entry(successor, 1));
+        }
+
+        Digest shown = place.last(Message.SynAck.class).digest();
+        assertThat(node.live()).contains("old").doesNotContain("new");
+        assertThat(IntStream.range(0, shown.size()))
+                .noneMatch(i -> shown.identity(i).equals(successor) && shown.maxVersion(i) > 0);
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.dissemination;
 
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Buckets;
@@ -25,7 +26,10 @@ final class ControlKeyRequestDigestWriter {
 
     private ControlKeyRequestDigestWriter() {}
 
-    /** Lists this node, the peer, and as many other members as fit. Returns false if nothing was written. */
+    /**
+     * Lists this node, the peer, and as many other members as fit. Returns false if nothing was written. Other members at the
+     * peer's address are omitted: one of them may receive the request, and the receipt corrects only the peer's version.
+     */
     static boolean write(
             DatagramWriter writer,
             ProtocolVersion version,
@@ -39,11 +43,12 @@ final class ControlKeyRequestDigestWriter {
                 - peer.identity().wireLength()
                 - entryBytes(members.self)
                 - entryBytes(peer.node);
+        GossipAddress target = peer.identity().gossipAddress();
         List<TrackedMember> all = members.inOrder();
         int start = random.nextInt(all.size());
         for (int i = 0; i < all.size() && left >= 0; i++) {
             TrackedMember member = all.get((start + i) % all.size());
-            if (member.isInDigest() && !member.equals(peer)) {
+            if (member.isInDigest() && !member.identity().gossipAddress().equals(target)) {
                 left -= entryBytes(member.node);
                 if (left >= 0) {
                     nodes.add(member.node);

@@ -59,11 +59,13 @@ public final class NonLiveMemberKeyEvictor {
     }
 
     /**
-     * Returns whether the owner of an evicted copy may be listening at an address. It is not if a live member has the
-     * address.
+     * Returns whether the owner of an evicted copy may be listening at an address. It is not if it has been live, and another
+     * member is now live there. One that has never been live may be the successor of a member that still counts as live.
      */
     public boolean mayHaveOwnerAt(GossipAddress address) {
-        return !byAddress.isEmpty() && byAddress.containsKey(address) && !members.trust.isLiveMember(address);
+        List<TrackedMember> there = byAddress.isEmpty() ? null : byAddress.get(address);
+        return there != null
+                && !(members.trust.isLiveMember(address) && there.stream().allMatch(TrackedMember::wasEverLive));
     }
 
     /** Writes a message while the evicted copies whose owner may receive it are at version 0. */
