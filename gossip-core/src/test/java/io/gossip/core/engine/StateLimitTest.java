@@ -279,6 +279,34 @@ class StateLimitTest {
                 .noneMatch(i -> shown.identity(i).equals(successor) && shown.maxVersion(i) > 0);
     }
 
+    /** A Rust member sends its predecessor's keys whenever a digest shows less than it has. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void showsTheSkippedVersionsOfAPredecessorToItsLiveSuccessor(boolean readsAhead) {
+        protocol = ProtocolChoice.V0;
+        Node node = start(1, LIMIT);
+        VirtualCluster.ScriptedPeer place = cluster.liveScriptedPeer(node, 9, "new");
+        NodeIdentity predecessor = place.identity("old", 0);
+        List<KeyMutation> tooLarge = List.of(new KeyMutation("late", value(), 1, EntryStatus.SET));
+        fill(node, "k", 103);
+        place.syn(node, VirtualCluster.entry(predecessor, 1));
+        place.ack(node, new NodeDelta(predecessor, 0, 0, tooLarge, 1));
+        assertThat(stats(node).evictions()).isPositive();
+        place.inbox.clear();
+
+        if (readsAhead) {
+            place.ack(node, new NodeDelta(place.identity("new", 1), 0, 0, tooLarge, 1));
+            cluster.run(VirtualCluster.INTERVAL);
+        } else {
+            place.syn(node, VirtualCluster.entry(predecessor, 1));
+        }
+
+        Digest shown = place.last(Message.SynAck.class).digest();
+        assertThat(node.live()).contains("new").doesNotContain("old");
+        assertThat(IntStream.range(0, shown.size()))
+                .anyMatch(i -> shown.identity(i).equals(predecessor) && shown.maxVersion(i) == 1);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"V0", "V1", "V2"})
     void deliversControlKeysAndDeletionsFromBehindRejectedData(ProtocolChoice choice) {

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.dissemination;
 
-import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
@@ -29,6 +30,7 @@ final class ControlKeyRequestDigestWriter {
     /**
      * Lists this node, the peer, and as many other members as fit. Returns false if nothing was written. Other members at the
      * peer's address are omitted: one of them may receive the request, and the receipt corrects only the peer's version.
+     * The peer's predecessors are listed, because it would otherwise fill each response with their keys.
      */
     static boolean write(
             DatagramWriter writer,
@@ -43,12 +45,11 @@ final class ControlKeyRequestDigestWriter {
                 - peer.identity().wireLength()
                 - entryBytes(members.self)
                 - entryBytes(peer.node);
-        GossipAddress target = peer.identity().gossipAddress();
         List<TrackedMember> all = members.inOrder();
         int start = random.nextInt(all.size());
         for (int i = 0; i < all.size() && left >= 0; i++) {
             TrackedMember member = all.get((start + i) % all.size());
-            if (member.isInDigest() && !member.identity().gossipAddress().equals(target)) {
+            if (member.isInDigest() && !mayReceive(member.identity(), peer.identity())) {
                 left -= entryBytes(member.node);
                 if (left >= 0) {
                     nodes.add(member.node);
@@ -70,6 +71,11 @@ final class ControlKeyRequestDigestWriter {
             image.set(i, node.heartbeat(), node.lastGcVersion(), node.scannedVersion());
         }
         return writer.digest(image, receiptBytes);
+    }
+
+    private static boolean mayReceive(NodeIdentity member, NodeIdentity peer) {
+        return member.gossipAddress().equals(peer.gossipAddress())
+                && !IdentitySuccessionRule.hasTakenAddress(peer, member);
     }
 
     private static NodeDigest entryOf(NodeState node) {

@@ -218,6 +218,15 @@ public final class MemberLifecycleRegistry {
         effects.changed(new ClusterEvent.MemberAlive(member.identity()));
     }
 
+    /** Returns whether a later generation is live at a member's address. */
+    boolean hasLostAddress(TrackedMember member) {
+        NodeIdentity identity = member.identity();
+        return trust.isLiveMember(identity.gossipAddress())
+                && inOrder().stream()
+                        .anyMatch(other ->
+                                other.isLive() && IdentitySuccessionRule.hasTakenAddress(other.identity(), identity));
+    }
+
     /** With quick start, makes a member live as soon as its heartbeat arrives. Otherwise the next round decides. */
     public void tryBecomeLive(TrackedMember member, long listenedNanos, long nowNanos) {
         if (!startsQuickly()

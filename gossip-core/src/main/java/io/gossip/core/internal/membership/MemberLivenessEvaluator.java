@@ -103,10 +103,7 @@ public final class MemberLivenessEvaluator {
         NodeIdentity identity = member.identity();
         return member.isRetired()
                 || IdentitySuccessionRule.hasTakenAddress(members.self.identity(), identity)
-                || (members.trust.isLiveMember(identity.gossipAddress())
-                        && members.inOrder().stream()
-                                .anyMatch(other -> other.isLive()
-                                        && IdentitySuccessionRule.hasTakenAddress(other.identity(), identity)));
+                || members.hasLostAddress(member);
     }
 
     private void age(TrackedMember member, long deadNanos) {

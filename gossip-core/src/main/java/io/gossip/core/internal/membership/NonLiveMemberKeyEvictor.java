@@ -60,12 +60,13 @@ public final class NonLiveMemberKeyEvictor {
 
     /**
      * Returns whether the owner of an evicted copy may be listening at an address. It is not if it has been live, and another
-     * member is now live there. One that has never been live may be the successor of a member that still counts as live.
+     * member is now live there. One that has never been live may be the successor of that member, unless it is an earlier generation.
      */
     public boolean mayHaveOwnerAt(GossipAddress address) {
         List<TrackedMember> there = byAddress.isEmpty() ? null : byAddress.get(address);
         return there != null
-                && !(members.trust.isLiveMember(address) && there.stream().allMatch(TrackedMember::wasEverLive));
+                && !(members.trust.isLiveMember(address)
+                        && there.stream().allMatch(member -> member.wasEverLive() || members.hasLostAddress(member)));
     }
 
     /** Writes a message while the evicted copies whose owner may receive it are at version 0. */
