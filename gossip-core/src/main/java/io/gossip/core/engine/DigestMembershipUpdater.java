@@ -292,6 +292,11 @@ final class DigestMembershipUpdater {
             member.markHeard();
             mayBeStale |= !isDirect && isAboutToBeFirstLive(member);
             mayBeStale = mayBeStale && !mayBeJoiningSender(member, context);
+            // An unverified sender at a verified member's address may be its successor, so the member must respond
+            // itself.
+            mayBeStale |= !isDirect
+                    && !member.isUnverified()
+                    && context.level() == SourceAddressTrustTracker.Level.UNVERIFIED;
             if (member.isLeaving()) {
                 expireLeave(member, isDirect, context.nowNanos());
             } else {

@@ -33,6 +33,17 @@ class SuccessorRelayTest {
         assertThat(node.events).doesNotContain(new ClusterEvent.MemberAlive(old));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"old", "other"})
+    void laterHeartbeatFromUnverifiedSuccessorDoesNotMakePredecessorLive(String nodeId) {
+        seed.syn(node, entry(old, 10));
+
+        place.syn(node, entry(old, 11), entry(place.identity(nodeId, 6), 1));
+        cluster.run(VirtualCluster.INTERVAL);
+
+        assertThat(node.events).doesNotContain(new ClusterEvent.MemberAlive(old));
+    }
+
     /** A successor with the lower generation has had its clock set back. */
     @ParameterizedTest
     @CsvSource({"other, 6", "other, 4", "old, 4"})
