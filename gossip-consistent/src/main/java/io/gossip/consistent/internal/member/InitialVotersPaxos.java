@@ -135,6 +135,16 @@ final class InitialVotersPaxos {
         }
     }
 
+    /**
+     * {@return the initial voters of a group that exists, or null if this member has not accepted them} Each value has a unique name,
+     * and only a chosen one becomes a group.
+     */
+    @Nullable
+    InitialRaftGroupConfiguration votersOf(String group) {
+        InitialRaftGroupConfiguration known = acceptedVoters;
+        return known != null && known.group().equals(group) ? known : null;
+    }
+
     /** {@return the chosen value if this message completes the majority, otherwise null} */
     @Nullable
     InitialRaftGroupConfiguration onAccepted(String from, ConsistentDataMessage.Accepted response) {

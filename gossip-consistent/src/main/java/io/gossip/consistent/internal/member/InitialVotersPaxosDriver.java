@@ -32,6 +32,7 @@ final class InitialVotersPaxosDriver {
     private final LongSupplier runningMillis;
     private final RoundTimer rounds = new RoundTimer();
     private boolean hasWarned;
+    private boolean wasInvited;
     private int liveMembers = 1;
 
     InitialVotersPaxosDriver(
@@ -109,6 +110,20 @@ final class InitialVotersPaxosDriver {
             return paxos.onAccepted(from, response);
         }
         return null;
+    }
+
+    /**
+     * {@return the initial voters of the group that this member has joined, once, if it has accepted being one of them} The proposer
+     * may have ended after it announced the group, and before any of its invitations arrived.
+     */
+    @Nullable
+    InitialRaftGroupConfiguration impliedInvitation(String group) {
+        InitialRaftGroupConfiguration chosen = paxos.votersOf(group);
+        if (wasInvited || chosen == null || !chosen.members().contains(self)) {
+            return null;
+        }
+        wasInvited = true;
+        return chosen;
     }
 
     private void warnOfTimeout(String ignored) {
