@@ -291,9 +291,12 @@ final class GroupSimulation {
 
     private void finish() {
         faults.awaitEnd();
-        voters.strandedLeader().ifPresent(leader -> {
-            note("an operator restarts the group at " + leader.name); // All invariants must still hold.
-            leader.member.restart(false);
+        if (voters.strandedVoter().isPresent()) {
+            world.run(SETTLING_MILLIS);
+        }
+        voters.strandedVoter().filter(voter -> !isHealthy()).ifPresent(voter -> {
+            note("an operator restarts the group at " + voter.name); // All invariants must still hold.
+            voter.member.restart(false);
         });
         await(this::isHealthy);
         load.drain();

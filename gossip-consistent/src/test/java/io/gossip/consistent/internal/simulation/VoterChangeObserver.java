@@ -43,6 +43,10 @@ final class VoterChangeObserver {
     private final Listener listener;
     private final Set<String> seen = new HashSet<>();
     private final List<Configuration> uncommitted = new ArrayList<>();
+
+    /** The last committed change of the voters. A new learner is none. */
+    private @Nullable Configuration committed;
+
     private List<String> withLearners = List.of();
     private String group = "";
     private int term;
@@ -69,6 +73,7 @@ final class VoterChangeObserver {
         if (group.isEmpty() || RaftGroupNameFormat.restarts(name) > RaftGroupNameFormat.restarts(group)) {
             if (RaftGroupNameFormat.restarts(name) > 0) {
                 uncommitted.clear();
+                committed = null;
             }
             group = name;
             term = 0;
@@ -95,7 +100,14 @@ final class VoterChangeObserver {
                 listener.reached(isRemoval ? Moment.REMOVAL : Moment.ADDITION, sender);
             }
         }
-        uncommitted.removeIf(configuration -> configuration.index <= request.getCommitIndex());
+        for (Configuration configuration : List.copyOf(uncommitted)) {
+            if (configuration.index <= request.getCommitIndex()) {
+                uncommitted.remove(configuration);
+                if (committed == null || !Set.copyOf(committed.voters).equals(Set.copyOf(configuration.voters))) {
+                    committed = configuration;
+                }
+            }
+        }
     }
 
     private void notifyOnce(String event, Moment moment, Machine sender) {
@@ -129,14 +141,16 @@ final class VoterChangeObserver {
     }
 
     /**
-     * {@return the leader that has met the known limit of rejecting firewalls} It has begun to remove a running voter that seemed
-     * crashed, and the remaining voters have lost their majority before a commit.
+     * {@return a surviving voter of a group that has met the known limit of rejecting firewalls} A leader has begun to remove a running
+     * voter that seemed crashed, and the remaining voters have lost their majority before another was added. That leader is preferred.
      */
-    Optional<Machine> strandedLeader() {
-        return uncommitted.stream()
-                .filter(configuration -> !isMajority(world.machines(), configuration.voters))
-                .flatMap(configuration -> Stream.ofNullable(configuration.mistakenLeader))
-                .filter(leader -> !leader.isKilled())
+    Optional<Machine> strandedVoter() {
+        return Stream.concat(uncommitted.stream(), Stream.ofNullable(committed))
+                .filter(change -> change.mistakenLeader != null && !isMajority(world.machines(), change.voters))
+                .flatMap(change -> Stream.concat(
+                        Stream.ofNullable(change.mistakenLeader),
+                        world.machines().stream().filter(machine -> change.voters.contains(machine.name))))
+                .filter(voter -> !voter.isKilled())
                 .findFirst();
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The simulation calls an operator for the known limit of rejecting firewalls, and for no other loss of the quorum. */
 class VoterChangeObserverTest extends SimulatedGroupTestBase {
@@ -41,6 +42,30 @@ class VoterChangeObserverTest extends SimulatedGroupTestBase {
         assertThat(observer.isQuorum(List.of(leader, others.get(0))))
                 .as("a pending removal")
                 .isFalse();
-        assertThat(observer.strandedLeader()).isEqualTo(Optional.of(leader).filter(machine -> isStranded));
+        assertThat(observer.strandedVoter()).isEqualTo(Optional.of(leader).filter(machine -> isStranded));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFollowerIsStrandedOnlyIfTheLeaderEndsBeforeTheRemovedVoterIsBack(boolean isBack) {
+        List<Machine> others = start(1, settings(3), 3);
+        Machine leader = world.leader();
+        others.remove(leader);
+        VoterChangeObserver observer = new VoterChangeObserver(world, (moment, sender) -> {});
+        world.beforeSend(observer::sent);
+        world.partitionAndReject(List.of(others.get(0)));
+        world.runUntil(() -> others.get(1).member.view().voters().size() == 2, 10_000);
+        increment(leader);
+        if (isBack) {
+            world.heal();
+            awaitVoters(3);
+            increment(leader);
+            world.kill(others.get(0));
+        }
+
+        world.kill(leader);
+
+        assertThat(observer.strandedVoter())
+                .isEqualTo(Optional.of(others.get(1)).filter(machine -> !isBack));
     }
 }
