@@ -5,10 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -49,6 +53,25 @@ class HealthCheckScriptTest {
             assertThat(candidates(member)).isEqualTo(ports);
         } finally {
             member.destroyForcibly();
+        }
+    }
+
+    /** The script then goes on to the next port. Its write is delayed until the reset has arrived, as on a busy machine. */
+    @Test
+    void survivesAPortThatResetsTheConnection() throws Exception {
+        String script = """
+                . "$1"
+                printf() { read -r <&3 || true; builtin printf "$@"; }
+                is_alive 127.0.0.1 "$2" /health/live 2>/dev/null || echo next
+                """;
+        String healthcheck = SourceTree.path("deploy/docker/healthcheck").toString();
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
+            CompletableFuture<String> output = CompletableFuture.supplyAsync(() -> SourceTree.run(
+                    List.of("bash", "-c", script, "test", healthcheck, Integer.toString(port.getLocalPort()))));
+            port.setSoTimeout(60_000);
+            port.accept().close();
+
+            assertThat(output.get().strip()).isEqualTo("next");
         }
     }
 
