@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.ConsistentData;
 import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
@@ -137,6 +139,28 @@ class CleanUpTest {
             isolate(fleet, victim).endAfter(ofSeconds(55));
             fleet.simulation.sleep(ofSeconds(54));
             assertThat(fleet.increment(victim)).as("in the next outage").isEqualTo(2);
+        });
+    }
+
+    @Test
+    void operationsWaitAgainWhileARecoveredGroupAwaitsItsSecondVoter() {
+        Fleet.run(1, fleet -> {
+            start(fleet, 2, 0);
+            Member survivor = fleet.data.get(0);
+            Host lost = fleet.data.get(1).host();
+            String group = fleet.group(survivor).group();
+            lost.powerOff();
+            fleet.simulation.sleep(ofSeconds(80));
+            assertThat(increment(fleet, survivor).cause()).isExactlyInstanceOf(IllegalStateException.class);
+
+            lost.block(Port.PEER);
+            fleet.launch(lost);
+            fleet.simulation.sleep(ofSeconds(3));
+
+            assertThat(fleet.group(survivor).group()).isNotEqualTo(group);
+            Future<Long> waiting = increment(fleet, survivor);
+            assertThat(waiting.isComplete()).isFalse();
+            assertThat(fleet.simulation.await(waiting)).isEqualTo(1);
         });
     }
 

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a member that is cut off from deleting the data of the healthy ones.
@@ -18,6 +20,7 @@ final class CleanUpGuard {
 
     private long outageMillis;
     private boolean mayCleanUp;
+    private @Nullable String group;
 
     /** Notes that {@code nodeLeft} is called for a member that may still be running. */
     void silentMemberLeft() {
@@ -30,9 +33,14 @@ final class CleanUpGuard {
         mayCleanUp = false;
     }
 
-    /** Must be called at each tick, with the running time since the last one. */
-    void tick(boolean hasQuorum, long elapsedMillis) {
-        if (hasQuorum) {
+    /**
+     * Must be called at each tick, with the running time since the last one. A move to a new group ends the outage too:
+     * that group begins with a quorum, although it answers no call while it waits for a second voter.
+     */
+    void tick(LocalRaftGroupView view, long elapsedMillis) {
+        boolean isNewGroup = !Objects.equals(view.group(), group);
+        group = view.group();
+        if (isNewGroup || view.trouble() == null) {
             quorumSeen();
         } else {
             outageMillis += elapsedMillis;
