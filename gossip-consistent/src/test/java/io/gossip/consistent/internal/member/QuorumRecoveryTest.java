@@ -29,6 +29,32 @@ class QuorumRecoveryTest extends SimulatedGroupTestBase {
         return new RaftMemberSettings(expectedMembers, true, 3, LEASE_MILLIS, 10_000, 60_000, 15_000, Long.MAX_VALUE);
     }
 
+    @Test
+    void anInitialVoterWithoutAnEntryDoesNotReplaceAGroupBehindAPartition() {
+        world = new SimulatedWorld(1, available(7));
+        for (int i = 0; i < 7; i++) {
+            world.start("m" + i);
+        }
+        world.runUntil(() -> voters().size() == 3, 10_000);
+        Machine empty = voters().get(2);
+        world.partition(List.of(empty));
+        world.run(30_000);
+        Machine writer = world.leader();
+        assertThat(increment(writer)).isOne();
+        List<String> voters = writer.member.view().voters();
+        assertThat(voters).doesNotContain(empty.name);
+
+        world.partition(world.machines().stream()
+                .filter(machine -> !voters.contains(machine.name))
+                .toList());
+        world.run(60_000);
+        world.heal();
+
+        awaitVoters(3);
+        assertThat(increment(writer)).isEqualTo(2);
+        assertThat(world.errors).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void losesNothingWhenOneOfTwoVotersIsRestartedRightAfterAnAcknowledgement(long randomSeed) {
