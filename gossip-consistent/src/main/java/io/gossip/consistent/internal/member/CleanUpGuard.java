@@ -34,12 +34,14 @@ final class CleanUpGuard {
     }
 
     /**
-     * Must be called at each tick, with the running time since the last one. A move to a new group ends the outage too:
-     * that group begins with a quorum, although it answers no call while it waits for a second voter.
+     * Must be called at each tick, with the running time since the last one. A live voter of a new group ends the outage
+     * too: that group begins with a quorum, although it answers no call while it waits for a second voter.
      */
     void tick(LocalRaftGroupView view, long elapsedMillis) {
-        boolean isNewGroup = !Objects.equals(view.group(), group);
-        group = view.group();
+        boolean isNewGroup = !view.voters().isEmpty() && !Objects.equals(view.group(), group);
+        if (isNewGroup) {
+            group = view.group();
+        }
         if (isNewGroup || view.trouble() == null) {
             quorumSeen();
         } else {
