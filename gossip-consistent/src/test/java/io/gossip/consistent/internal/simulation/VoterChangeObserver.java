@@ -145,7 +145,12 @@ final class VoterChangeObserver {
      * voter that seemed crashed, and the remaining voters have lost their majority before another was added. That leader is preferred.
      */
     Optional<Machine> strandedVoter() {
-        return Stream.concat(uncommitted.stream(), Stream.ofNullable(committed))
+        // A later leader may have overwritten an entry that seems committed.
+        Stream<Configuration> inForce = Stream.ofNullable(committed)
+                .filter(change -> world.machines().stream()
+                        .anyMatch(voter -> voter.member.view().votes()
+                                && Set.copyOf(voter.member.view().voters()).equals(Set.copyOf(change.voters))));
+        return Stream.concat(uncommitted.stream(), inForce)
                 .filter(change -> change.mistakenLeader != null && !isMajority(world.machines(), change.voters))
                 .flatMap(change -> Stream.concat(
                         Stream.ofNullable(change.mistakenLeader),
