@@ -61,6 +61,7 @@ public final class NonLiveMemberKeyEvictor {
     /**
      * Returns whether the owner of an evicted copy may be listening at an address. It is not if it has been live, and another
      * member is now live there. One that has never been live may be the successor of that member, unless it is an earlier generation.
+     * A successor whose clock was set back is taken for one until it is live.
      */
     public boolean mayHaveOwnerAt(GossipAddress address) {
         List<TrackedMember> there = byAddress.isEmpty() ? null : byAddress.get(address);
