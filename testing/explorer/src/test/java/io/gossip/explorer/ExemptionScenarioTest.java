@@ -75,6 +75,21 @@ class ExemptionScenarioTest {
                 .toList();
     }
 
+    /** A known limit of pauses. Without a datagram from member 1, the silence of member 3 may be an outage of member 2's own network. */
+    @Test
+    void aMemberThatResumesOutOfContactStillSendsRequestsToALostMachine() {
+        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
+                .withoutConsistentData()
+                .startAll()
+                .sleep(6_000)
+                .isolate(1, 43_000)
+                .pause(2, 40_000)
+                .powerOff(3)
+                .sleep(50_000);
+
+        excused(scenario, Checker.AVAILABILITY, Reason.RESUMED_ALONE);
+    }
+
     /** A known limit of the default generation. The predecessor looks like the successor until one of the two changes its state. */
     @Test
     void aRestartAfterTheClockWasSetBackIsBrieflyTakenForEnded() {

@@ -38,6 +38,8 @@ public final class Exemptions {
         STOPPING_AFTER_SUSPEND,
         /** The monotonic clock that measures {@code bootstrap-wait} stood still. */
         SUSPENDED_WAIT,
+        /** The sender was frozen before it could detect a crash, and has only just heard from any member, if at all. */
+        RESUMED_ALONE,
         /** An earlier process at the member's address had a higher generation, and the observer had not seen the member live yet. */
         LOWER_GENERATION,
         /** With small datagrams on a slow link, a member's registrations were queued behind its entries of the gossip fallback. */

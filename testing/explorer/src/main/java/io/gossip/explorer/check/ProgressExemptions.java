@@ -120,6 +120,9 @@ final class ProgressExemptions {
         if (isOutOfReach(sender, owner, from, to)) {
             return Reason.CUT_OFF;
         }
+        if (hasResumedAlone(sender, owner, from)) {
+            return Reason.RESUMED_ALONE;
+        }
         if (bus.delaysRequest(sender, owner, from)) {
             return Reason.BEHIND_OLD_CONNECTION;
         }
@@ -214,6 +217,26 @@ final class ProgressExemptions {
                                 || !faults.areConnected(sender, owner, owner.leaving, from)
                                 || (sender.meeting(owner) > owner.ended
                                         && faults.isTouched(owner, owner.leaving, owner.ended))));
+    }
+
+    /** A member that resumes cannot tell a lost machine from an outage of its own network until it hears from another member. */
+    private boolean hasResumedAlone(Life sender, Life owner, double time) {
+        if (!owner.hasCrashed() || owner.ended > time) {
+            return false;
+        }
+        double frozenMillis = faults.frozenMillis(
+                List.of(sender),
+                action -> action.freezes() && action != Action.STALL_APPLICATION,
+                owner.ended,
+                time,
+                0);
+        double since = time - Faults.RECONNECT_MILLIS;
+        return time - owner.ended - frozenMillis <= SETTLE_MILLIS
+                && history.lives.stream()
+                        .noneMatch(other -> !other.equals(sender)
+                                && other.started <= since
+                                && other.ended > time
+                                && !faults.areSeparated(sender, other, since, time));
     }
 
     private boolean isCutOff(Life life, double from, double to) {

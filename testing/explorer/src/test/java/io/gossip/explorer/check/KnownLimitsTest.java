@@ -153,6 +153,27 @@ class KnownLimitsTest extends ForgedHistory {
         return write;
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "PAUSE, 40, 43, true",
+        "PAUSE, 40, 41, false", // the sender has heard another member for 2 s
+        "PAUSE, 13, 43, false", // it has run for over 30 s since the crash
+        "STALL_APPLICATION, 40, 43, false"
+    })
+    void aFrozenSenderMissesACrashOnlyUntilItHearsAnotherMember(
+            Action freeze, long frozenSeconds, long aloneSeconds, boolean isExcused) {
+        end(three, 10, Ending.CRASHED);
+        disturb(freeze, 2, 0, 10, frozenSeconds);
+        disturb(Action.ISOLATE, 1, 0, 10, aloneSeconds);
+        failRequest(two, three, 53.1);
+
+        if (isExcused) {
+            assertExcused(Checker.AVAILABILITY, Reason.RESUMED_ALONE);
+        } else {
+            assertFails(Checker.AVAILABILITY);
+        }
+    }
+
     private void failRequest(Life sender, Life owner, double seconds) {
         owner.nodeId = "owner";
         fail(sender, seconds, Operation.Kind.KEYED_REQUEST, "body").owner = owner.nodeId;
