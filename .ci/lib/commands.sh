@@ -9,8 +9,8 @@ readonly SEEDED=-Dgossip.randomSeed=$TEST_SEED
 read -r LAST_RELEASE RELEASE_COMMIT < <(.ci/lib/baseline --list | tail -n 1)
 OLDER_RELEASES=$(.ci/lib/baseline --list | sed '$d; s/ .*//')
 
-# The unit tests of these modules run on real event loops.
-readonly REAL_TIME_MODULES=gossip-transport-vertx,gossip-eventbus,gossip-web
+# The unit tests of these modules run on real event loops. So do those of gossip-web, which take as long, and have their own step.
+readonly REAL_TIME_MODULES=gossip-transport-vertx,gossip-eventbus
 
 # The unit tests of these modules mostly compute. So do those of gossip-simulator, which all run in the step `large-clusters`.
 readonly VIRTUAL_TIME_MODULES=gossip-core,gossip-consistent,gossip-junit,testing/explorer
@@ -103,7 +103,7 @@ test_vertx_suite() { test_modules gossip-cluster-manager '-Dtest=Gossip*IT,JoinA
 # These three select by exclusion, so that a new module is tested without a change here.
 test_other_slow() {
   test_units "$(git grep -lF --untracked '@Tag("slow")' -- '*Test.java' | sed 's|/src/.*||' | sort -u |
-    grep -vxE "gossip-(core|consistent|simulator|junit)|testing/(explorer|interop|browser-tests)|${REAL_TIME_MODULES//,/|}" | paste -sd ,)"
+    grep -vxE "gossip-(core|consistent|simulator|junit|web)|testing/(explorer|interop|browser-tests)|${REAL_TIME_MODULES//,/|}" | paste -sd ,)"
 }
 
 test_other_integration() { test_integration '!gossip-bom,!gossip-cluster-manager,!gossip-cli,!testing/interop,!testing/browser-tests'; }
