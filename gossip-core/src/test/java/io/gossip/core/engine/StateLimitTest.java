@@ -255,56 +255,47 @@ class StateLimitTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void doesNotShowSkippedVersionsToASuccessorWhosePredecessorCountsAsLive(boolean readsAhead) {
-        protocol = ProtocolChoice.V0;
-        Node node = start(1, LIMIT);
-        VirtualCluster.ScriptedPeer place = cluster.liveScriptedPeer(node, 9, "old");
-        NodeIdentity successor = place.identity("new", 2);
-        List<KeyMutation> tooLarge = List.of(new KeyMutation("late", value(), 1, EntryStatus.SET));
-        fill(node, "k", 103);
-        place.syn(node, VirtualCluster.entry(successor, 1));
-        place.ack(node, new NodeDelta(successor, 0, 0, tooLarge, 1));
-        assertThat(stats(node).evictions()).isPositive();
-        place.inbox.clear();
-
-        if (readsAhead) {
-            place.ack(node, new NodeDelta(place.identity("old", 1), 0, 0, tooLarge, 1));
-            cluster.run(VirtualCluster.INTERVAL);
-        } else {
-            place.syn(node, VirtualCluster.entry(successor, 1));
-        }
-
-        Digest shown = place.last(Message.SynAck.class).digest();
-        assertThat(node.live()).contains("old").doesNotContain("new");
-        assertThat(IntStream.range(0, shown.size()))
-                .noneMatch(i -> shown.identity(i).equals(successor) && shown.maxVersion(i) > 0);
+        assertThat(shownVersionOfSkipped("old", "new", 2, readsAhead)).isZero();
     }
 
     /** A Rust member sends its predecessor's keys whenever a digest shows less than it has. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void showsTheSkippedVersionsOfAPredecessorToItsLiveSuccessor(boolean readsAhead) {
+        assertThat(shownVersionOfSkipped("new", "old", 0, readsAhead)).isEqualTo(1);
+    }
+
+    /**
+     * Lets a full node skip version 1 of a member that has the address of a live member of generation 1.
+     *
+     * @return the version of the skipped member in the next digest to that address, or 0 if it is not listed
+     */
+    private long shownVersionOfSkipped(String liveId, String skippedId, long generation, boolean readsAhead) {
         protocol = ProtocolChoice.V0;
         Node node = start(1, LIMIT);
-        VirtualCluster.ScriptedPeer place = cluster.liveScriptedPeer(node, 9, "new");
-        NodeIdentity predecessor = place.identity("old", 0);
+        VirtualCluster.ScriptedPeer place = cluster.liveScriptedPeer(node, 9, liveId);
+        NodeIdentity skipped = place.identity(skippedId, generation);
         List<KeyMutation> tooLarge = List.of(new KeyMutation("late", value(), 1, EntryStatus.SET));
         fill(node, "k", 103);
-        place.syn(node, VirtualCluster.entry(predecessor, 1));
-        place.ack(node, new NodeDelta(predecessor, 0, 0, tooLarge, 1));
+        place.syn(node, VirtualCluster.entry(skipped, 1));
+        place.ack(node, new NodeDelta(skipped, 0, 0, tooLarge, 1));
         assertThat(stats(node).evictions()).isPositive();
         place.inbox.clear();
 
         if (readsAhead) {
-            place.ack(node, new NodeDelta(place.identity("new", 1), 0, 0, tooLarge, 1));
+            place.ack(node, new NodeDelta(place.identity(liveId, 1), 0, 0, tooLarge, 1));
             cluster.run(VirtualCluster.INTERVAL);
         } else {
-            place.syn(node, VirtualCluster.entry(predecessor, 1));
+            place.syn(node, VirtualCluster.entry(skipped, 1));
         }
 
         Digest shown = place.last(Message.SynAck.class).digest();
-        assertThat(node.live()).contains("new").doesNotContain("old");
-        assertThat(IntStream.range(0, shown.size()))
-                .anyMatch(i -> shown.identity(i).equals(predecessor) && shown.maxVersion(i) == 1);
+        assertThat(node.live()).contains(liveId).doesNotContain(skippedId);
+        return IntStream.range(0, shown.size())
+                .filter(i -> shown.identity(i).equals(skipped))
+                .mapToLong(shown::maxVersion)
+                .max()
+                .orElse(0);
     }
 
     @ParameterizedTest

@@ -21,7 +21,7 @@ public final class Patience {
     public static final long NOTICE_MILLIS = 5_000;
 
     /** A machine that was lost long ago stays listed, and must not delay or fail the stop of a cluster. */
-    private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    public static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** The time that a newly listed member has to become live. Otherwise it was dead before this member heard of it. */
     private static final long NEWLY_LISTED_NANOS = TimeUnit.SECONDS.toNanos(3);
