@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,8 @@ final class ProgressExemptions {
 
     /** The timeout of a lock request and a margin. A slow disk excuses no request that waited longer. */
     private static final long SHORT_REQUEST_MILLIS = 3_300;
+
+    private static final long CONTACT_STEP_MILLIS = 100;
 
     private final History history;
     private final Faults faults;
@@ -230,13 +233,17 @@ final class ProgressExemptions {
                 owner.ended,
                 time,
                 0);
-        double since = time - Faults.RECONNECT_MILLIS;
         return time - owner.ended - frozenMillis <= SETTLE_MILLIS
-                && history.lives.stream()
-                        .noneMatch(other -> !other.equals(sender)
-                                && other.started <= since
-                                && other.ended > time
-                                && !faults.areSeparated(sender, other, since, time));
+                && DoubleStream.iterate(time, at -> at >= owner.ended + SETTLE_MILLIS, at -> at - CONTACT_STEP_MILLIS)
+                        .noneMatch(at -> hasContact(sender, at - Faults.RECONNECT_MILLIS, at));
+    }
+
+    private boolean hasContact(Life life, double from, double to) {
+        return history.lives.stream()
+                .anyMatch(other -> !other.equals(life)
+                        && other.started <= from
+                        && other.ended > to
+                        && !faults.areSeparated(life, other, from, to));
     }
 
     private boolean isCutOff(Life life, double from, double to) {

@@ -174,6 +174,16 @@ class KnownLimitsTest extends ForgedHistory {
         }
     }
 
+    @Test
+    void aLaterIsolationDoesNotExcuseASenderThatHasHadContactSinceItsPause() {
+        end(three, 10, Ending.CRASHED);
+        disturb(Action.PAUSE, 2, 0, 10, 40);
+        disturb(Action.ISOLATE, 1, 0, 53, 10);
+        failRequest(two, three, 60);
+
+        assertFails(Checker.AVAILABILITY);
+    }
+
     private void failRequest(Life sender, Life owner, double seconds) {
         owner.nodeId = "owner";
         fail(sender, seconds, Operation.Kind.KEYED_REQUEST, "body").owner = owner.nodeId;
