@@ -40,6 +40,7 @@ final class Readme {
                 .withClusterManager(new GossipClusterManager())
                 .buildClustered()
                 .await();
+        ShutdownHook.install(vertx);
         vertx.eventBus().<String>consumer("greetings", message -> System.out.println(message.body()));
         vertx.setPeriodic(1_000, timer -> vertx.eventBus().publish("greetings", "hello"));
         return vertx;
