@@ -31,7 +31,11 @@ final class DurabilityCommands {
         StorageAdmin storage = StorageAdmin.of(node).orElseThrow();
         String argument = command.getString("argument");
         return switch (Action.valueOf(command.getString("action"))) {
-            case IS_DURABLE -> node.group().orElseThrow().status().map(storage.latest()::isDurable);
+            case IS_DURABLE ->
+                node.group()
+                        .orElseThrow()
+                        .status()
+                        .map(status -> storage.latest().isDurable());
             case LOG_INDEX ->
                 Future.succeededFuture(
                         Objects.requireNonNull(storage.latest().log()).index());

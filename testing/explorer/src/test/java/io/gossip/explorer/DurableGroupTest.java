@@ -6,14 +6,18 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.common.internal.status.Durability;
+import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
+import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +46,32 @@ class DurableGroupTest {
             assertThat(cluster.status(4).group()).isEqualTo(group);
             cluster.start(2);
             cluster.awaitVoters(2, 3);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFirstStatusWithVotersTellsWhetherTheGroupIsDurable(boolean hasDirectory) {
+        DurableCluster.run(cluster -> {
+            cluster.options.setExpectedMembers(2).setConsistentDataDir(hasDirectory ? DurableCluster.DIRECTORY : null);
+            cluster.start(0);
+            cluster.sleep(1);
+            StorageAdmin storage = StorageAdmin.of(
+                            Objects.requireNonNull(cluster.member(0).node()))
+                    .orElseThrow();
+            cluster.launch(1, 1);
+
+            GroupStatus status = cluster.status(0);
+            for (int millis = 0; status.voters().isEmpty() && millis < 25_000; millis++) {
+                assertThat(storage.latest().isDurable()).isFalse();
+                cluster.simulation.sleep(ofMillis(1));
+                status = cluster.status(0);
+            }
+
+            Durability facts = storage.latest();
+            assertThat(status.voters()).isNotEmpty();
+            assertThat(facts.isDurable()).isEqualTo(hasDirectory);
+            assertThat(facts.memoryVoters()).isEqualTo(hasDirectory ? List.of() : status.voters());
         });
     }
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.status;
 
-import io.gossip.transport.group.GroupStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory this member's {@code consistent-data-dir}, or null if it has none
  * @param log the log in that directory, or null if there is none
+ * @param hasVoters whether this member knows a current voter
  * @param memoryVoters the node ids of the voters that are known to keep their replica only in memory
  * @param awaitedVoters the node ids of the last known voters that have not returned; empty while the group has a leader
  * @param failure why this member cannot write to its directory and does not vote, or null if it can
@@ -19,14 +19,15 @@ import org.jspecify.annotations.Nullable;
 public record Durability(
         @Nullable String directory,
         @Nullable Log log,
+        boolean hasVoters,
         List<String> memoryVoters,
         List<String> awaitedVoters,
         @Nullable String failure,
         @Nullable String damage,
         long flushMicros) {
     /** {@return whether this member knows voters, and all of them store their replica} */
-    public boolean isDurable(GroupStatus status) {
-        return memoryVoters.isEmpty() && !(status.voters().isEmpty() && awaitedVoters.isEmpty());
+    public boolean isDurable() {
+        return memoryVoters.isEmpty() && (hasVoters || !awaitedVoters.isEmpty());
     }
 
     /**

@@ -12,7 +12,7 @@ public interface StorageAdmin {
         return Ports.group(node).map(GroupPort::storage);
     }
 
-    /** {@return the facts of at most two seconds ago} It does not involve the node's event loop. */
+    /** {@return the facts of at most two seconds ago, and no older than the last status of the group} It does not involve the node's event loop. */
     Durability latest();
 
     /** Writes a backup into this member's directory, and returns its path. */

@@ -16,7 +16,7 @@ public final class DurabilityMonitor {
 
     private final RateLimitedLog log;
     private List<Kind> known = List.of();
-    private volatile Durability latest = new Durability(null, null, List.of(), List.of(), null, null, 0);
+    private volatile Durability latest = new Durability(null, null, false, List.of(), List.of(), null, null, 0);
 
     DurabilityMonitor(RateLimitedLog log) {
         this.log = log;

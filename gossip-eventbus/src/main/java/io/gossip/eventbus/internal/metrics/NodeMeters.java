@@ -238,7 +238,7 @@ public final class NodeMeters {
         refusedOperations = status.refused();
         groupAvailable = status.trouble() == null;
         groupDurable = StorageAdmin.of(node)
-                .filter(storage -> storage.latest().isDurable(status))
+                .filter(storage -> storage.latest().isDurable())
                 .isPresent();
     }
 

@@ -73,7 +73,7 @@ public final class RaftGroupResources {
                 .put("trouble", status.trouble())
                 .put("warnings", new JsonArray(status.warnings()))
                 .mergeIn(NodeStatusResource.ownRole(cluster))
-                .mergeIn(storage.fields(status));
+                .mergeIn(storage.fields());
     }
 
     private List<String> liveVoters(GroupStatus status) {

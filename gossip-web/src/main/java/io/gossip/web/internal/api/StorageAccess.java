@@ -8,7 +8,6 @@ import io.gossip.common.internal.status.StorageProblems;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
-import io.gossip.transport.group.GroupStatus;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -29,10 +28,10 @@ public final class StorageAccess {
     }
 
     /** {@return the fields that durability adds to the status of the group} */
-    JsonObject fields(GroupStatus status) {
+    JsonObject fields() {
         return storage()
                 .map(StorageAdmin::latest)
-                .map(facts -> JsonObject.of("durable", facts.isDurable(status))
+                .map(facts -> JsonObject.of("durable", facts.isDurable())
                         .put("memory_voters", new JsonArray(facts.memoryVoters()))
                         .put("awaited_voters", new JsonArray(facts.awaitedVoters()))
                         .put("storage", facts.directory() == null ? null : json(facts)))
