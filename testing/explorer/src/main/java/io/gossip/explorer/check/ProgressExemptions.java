@@ -224,7 +224,7 @@ final class ProgressExemptions {
 
     /** A member that resumes cannot tell a lost machine from an outage of its own network until it hears from another member. */
     private boolean hasResumedAlone(Life sender, Life owner, double time) {
-        if (!owner.hasCrashed() || owner.ended > time) {
+        if (!owner.hasCrashed() || owner.ended >= time - SETTLE_MILLIS) {
             return false;
         }
         double frozenMillis = faults.frozenMillis(
