@@ -56,9 +56,7 @@ class DurableGroupTest {
             cluster.options.setExpectedMembers(2).setConsistentDataDir(hasDirectory ? DurableCluster.DIRECTORY : null);
             cluster.start(0);
             cluster.sleep(1);
-            StorageAdmin storage = StorageAdmin.of(
-                            Objects.requireNonNull(cluster.member(0).node()))
-                    .orElseThrow();
+            StorageAdmin storage = storage(cluster.member(0));
             cluster.launch(1, 1);
 
             GroupStatus status = cluster.status(0);
@@ -73,6 +71,24 @@ class DurableGroupTest {
             assertThat(facts.isDurable()).isEqualTo(hasDirectory);
             assertThat(facts.memoryVoters()).isEqualTo(hasDirectory ? List.of() : status.voters());
         });
+    }
+
+    @Test
+    void theOnlyVoterAwaitsNobodyAfterItHasLeft() {
+        DurableCluster.run(cluster -> {
+            cluster.options.setSeedNodes(List.of());
+            cluster.form(1);
+            StorageAdmin storage = storage(cluster.member(0));
+            cluster.call(0, ConsistentData::leave);
+
+            assertThat(cluster.status(0).voters()).isEmpty();
+            assertThat(storage.latest().awaitedVoters()).isEmpty();
+            assertThat(storage.latest().isDurable()).isFalse();
+        });
+    }
+
+    private static StorageAdmin storage(Member member) {
+        return StorageAdmin.of(Objects.requireNonNull(member.node())).orElseThrow();
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param log the log in that directory, or null if there is none
  * @param hasVoters whether this member knows a current voter
  * @param memoryVoters the node ids of the voters that are known to keep their replica only in memory
- * @param awaitedVoters the node ids of the last known voters that have not returned; empty while the group has a leader
+ * @param awaitedVoters the node ids of the last known voters that have not returned; empty while the group has a leader, and once this member leaves
  * @param failure why this member cannot write to its directory and does not vote, or null if it can
  * @param damage why a log was set aside at this start, and its new path; null if none was
  * @param flushMicros the recent duration of a flush, or the age of the running one if that is greater; 0 before the first
