@@ -44,6 +44,7 @@ import java.lang.ref.WeakReference;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -298,6 +300,33 @@ class ServiceClientIT {
         HttpClient client = client(true, "orders", new HttpClientOptions().setProxyOptions(proxy));
 
         assertThat(get(client, request("/"))).endsWith(LOOPBACK + ":" + provider);
+    }
+
+    @Test
+    void aRequestOfAStalledCallerLeavesAProviderThatDoesNotConnect() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            int healthy = serve(false);
+            offer(healthy, new OfferOptions());
+            offer(silent.getLocalPort(), new OfferOptions());
+            HttpClient client = client(
+                    true,
+                    "orders",
+                    new HttpClientOptions()
+                            .setProtocolVersion(HttpVersion.HTTP_2)
+                            .setHttp2ClearTextUpgrade(false));
+            RequestOptions patient = request("/port").setTimeout(TimeUnit.DAYS.toMillis(1));
+
+            List<Buffer> bodies = onContext(() -> Future.all(Stream.generate(() -> {
+                                Future<HttpClientRequest> request = client.request(patient);
+                                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+                                return request.compose(each -> each.send().compose(HttpClientResponse::body));
+                            })
+                            .limit(4)
+                            .toList())
+                    .map(all -> all.<Buffer>list()));
+
+            assertThat(bodies).containsOnly(Buffer.buffer("" + healthy));
+        }
     }
 
     @Test

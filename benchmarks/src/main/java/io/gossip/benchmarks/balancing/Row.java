@@ -87,6 +87,9 @@ final class Row {
             new Row("trap-starved-caller", r -> ok(20)).fault(World::slowDownCaller),
             new Row("trap-bursts", r -> ok(200)).with(row -> row.burst = 240),
             new Row("trap-bursts-503", r -> r.isHit() ? error(503) : ok(20)).with(row -> row.burst = 60),
+            new Row("trap-burst-after-hangs", r -> r.at > 0 ? ok(2_000) : r.dice < 5 ? NEVER : ok(20))
+                    .load(20, 20)
+                    .with(row -> row.burst = 200),
             new Row("trap-8-clients-503", r -> r.isHit() ? error(503) : ok(20)).with(row -> row.clients = 8),
             new Row("trap-8-clients-2x", r -> ok(200)).workers(4).with(row -> row.clients = 8),
             new Row("trap-limit-of-5", r -> ok(90)).workers(5).with(row -> row.rejectsExcess = true),

@@ -31,6 +31,7 @@ class BalancingTest {
         "healthy-200ms, BALANCED, 0",
         "one-503, BALANCED, 1",
         "one-hangs, BALANCED_H2, 1",
+        "trap-burst-after-hangs, BALANCED, 5",
         "trap-overload-ends, BALANCED, 27"
     })
     void theBalancedClientFailsFewRequests(String row, Contestant contestant, int percent) {

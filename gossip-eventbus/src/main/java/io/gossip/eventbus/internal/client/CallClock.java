@@ -11,11 +11,6 @@ interface CallClock {
     /** Converts the present time of the machine. */
     long at(long nanoTime);
 
-    /** Returns whether the caller's event loop is behind, or was when it was last measured. */
-    default boolean isStalled(long nanoTime) {
-        return false;
-    }
-
     /** Takes note of a call that begins on a context. */
     default void callBegins(Context context, long nanoTime) {}
 }

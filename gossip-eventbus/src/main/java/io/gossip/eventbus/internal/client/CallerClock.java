@@ -26,19 +26,15 @@ final class CallerClock implements CallClock {
     private static final long WATCH_NANOS = SECONDS.toNanos(10);
 
     /** While a timer is set, the clock does not pass {@code dueAt}. */
-    private record State(long stalledNanos, boolean hasTimer, long dueAt, boolean wasOverdue) {
-        boolean isOverdue(long nanoTime) {
-            return hasTimer && nanoTime - dueAt > 0;
-        }
-
+    private record State(long stalledNanos, boolean hasTimer, long dueAt) {
         long stalledAt(long nanoTime) {
-            return stalledNanos + (isOverdue(nanoTime) ? nanoTime - dueAt : 0);
+            return stalledNanos + (hasTimer ? Math.max(0, nanoTime - dueAt) : 0);
         }
     }
 
     private final LongSupplier machine;
     private final Function<Context, TimerScheduler> timersOf;
-    private volatile State state = new State(0, false, 0, false);
+    private volatile State state = new State(0, false, 0);
     private volatile long lastCallAt;
 
     /** Creates a clock. The timers must run on the event loop of a context, and outlive its verticle. */
@@ -50,12 +46,6 @@ final class CallerClock implements CallClock {
     @Override
     public long at(long nanoTime) {
         return nanoTime - state.stalledAt(nanoTime);
-    }
-
-    @Override
-    public boolean isStalled(long nanoTime) {
-        State now = state;
-        return now.wasOverdue() || now.isOverdue(nanoTime);
     }
 
     @Override
@@ -77,12 +67,12 @@ final class CallerClock implements CallClock {
         if (nanoTime - lastCallAt < WATCH_NANOS) {
             setTimer(timers, nanoTime);
         } else {
-            state = new State(state.stalledAt(nanoTime), false, 0, false);
+            state = new State(state.stalledAt(nanoTime), false, 0);
         }
     }
 
     private void setTimer(TimerScheduler timers, long nanoTime) {
-        state = new State(state.stalledAt(nanoTime), true, nanoTime + DUE_NANOS, state.isOverdue(nanoTime));
+        state = new State(state.stalledAt(nanoTime), true, nanoTime + DUE_NANOS);
         timers.setTimer(PERIOD_MILLIS, () -> tick(timers));
     }
 }
