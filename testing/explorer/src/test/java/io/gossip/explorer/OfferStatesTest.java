@@ -275,10 +275,7 @@ class OfferStatesTest {
     void aServiceHasAGaugeWhileItHasAnOfferThatIsNotDrained() {
         OfferCluster.run(cluster -> {
             MeterRegistry meters = new SimpleMeterRegistry();
-            Host host = cluster.host();
-            Member reader = host.startVertx();
-            cluster.simulation.await(reader.ready());
-            cluster.deploy(reader, new GossipVerticle(cluster.options(host)).meterRegistry(meters));
+            Member reader = addMetered(cluster, meters);
             Member provider = cluster.add();
             cluster.offer(provider, "sick", 80, checked);
             cluster.offer(provider, "drained", 80, new OfferOptions());
@@ -300,6 +297,48 @@ class OfferStatesTest {
             cluster.sleep(4_000);
             assertThat(gauges(meters)).hasSize(256).containsEntry("sick", 0.0);
         });
+    }
+
+    @Test
+    void aDeadOfferKeepsItsGaugeOnlyIfNoProviderHasOutlivedIt() {
+        OfferCluster.run(cluster -> {
+            MeterRegistry meters = new SimpleMeterRegistry();
+            addMetered(cluster, meters);
+            Member crashed = cluster.add();
+            Member survivor = cluster.add();
+            for (String name : List.of("alone", "drainedBefore", "drainedAfter", "withdrawnAfter", "crashesAfter")) {
+                cluster.offer(crashed, name, 80, new OfferOptions());
+            }
+            for (String name : List.of("drainedBefore", "drainedAfter", "crashesAfter")) {
+                cluster.offer(survivor, name, 80, new OfferOptions());
+            }
+            Offer withdrawn = cluster.offer(survivor, "withdrawnAfter", 80, new OfferOptions());
+            cluster.call(survivor, vertx -> discovery(survivor).offers().drain("drainedBefore"));
+
+            crashed.kill();
+            cluster.sleep(60_000);
+            cluster.call(survivor, vertx -> discovery(survivor).offers().drain("drainedAfter"));
+            cluster.call(survivor, vertx -> withdrawn.withdraw());
+            cluster.sleep(4_000);
+            assertThat(gauges(meters)).isEqualTo(Map.of("alone", 0.0, "drainedBefore", 0.0, "crashesAfter", 1.0));
+
+            MeterRegistry ofLaterMember = new SimpleMeterRegistry();
+            addMetered(cluster, ofLaterMember);
+            cluster.sleep(60_000);
+            assertThat(gauges(ofLaterMember)).containsEntry("alone", 0.0);
+
+            survivor.kill();
+            cluster.sleep(60_000);
+            assertThat(gauges(meters)).isEqualTo(Map.of("alone", 0.0, "drainedBefore", 0.0, "crashesAfter", 0.0));
+        });
+    }
+
+    private static Member addMetered(OfferCluster cluster, MeterRegistry meters) {
+        Host host = cluster.host();
+        Member member = host.startVertx();
+        cluster.simulation.await(member.ready());
+        cluster.deploy(member, new GossipVerticle(cluster.options(host)).meterRegistry(meters));
+        return member;
     }
 
     private static Map<String, Double> gauges(MeterRegistry meters) {
