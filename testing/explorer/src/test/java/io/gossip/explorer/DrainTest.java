@@ -221,6 +221,29 @@ class DrainTest {
         });
     }
 
+    @Test
+    void waitingResumesHaveALimitThatDoesNotStopADrain() {
+        OfferCluster.run(cluster -> {
+            Member member = cluster.add();
+            Offers offers = discovery(member).offers();
+            cluster.offer(member, "a", 80, new OfferOptions().setCheck(() -> Future.failedFuture("down")));
+            cluster.offer(member, "b", 80, new OfferOptions());
+            List<Future<Drains.Result>> waiting = new ArrayList<>();
+            for (int i = 0; i < 256; i++) {
+                waiting.add(member.call(vertx -> offers.resume("a")));
+            }
+
+            drain(cluster, member, "b");
+            assertThat(cluster.failure(member, vertx -> offers.resume("b")))
+                    .isInstanceOf(Offers.ConflictException.class);
+            assertThat(states(member)).contains("b" + DRAINED);
+
+            waiting.forEach(cluster.simulation::await);
+            resume(cluster, member, "b");
+            assertThat(states(member)).contains("b ready");
+        });
+    }
+
     private static List<String> states(Member member) {
         return OfferStatesTest.states(member);
     }

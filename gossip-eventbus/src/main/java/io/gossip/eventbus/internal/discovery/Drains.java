@@ -33,6 +33,9 @@ public final class Drains {
     private static final long POLL_MILLIS = 50;
     private static final int MAX_NAMES = 1_024;
 
+    /** Drains and resumes each have this limit, so that waiting resumes cannot fail the drain of a stopping process. */
+    private static final int MAX_PENDING = 256;
+
     /** Stands for all services, also later ones. No offer can have this name. */
     private static final String ALL = "*";
 
@@ -98,6 +101,7 @@ public final class Drains {
         Command command = new Command(node, name, true);
         Set<String> names = names(node);
         requireOffer(command);
+        requireRoom(command);
         if (name != null && names.size() >= MAX_NAMES && !names.contains(name)) {
             throw new Offers.ConflictException("This member has drained " + MAX_NAMES
                     + " services, which is the limit. Resume those that have ended, or drain the whole member");
@@ -113,6 +117,7 @@ public final class Drains {
         Command command = new Command(node, name, false);
         Set<String> names = names(node);
         requireOffer(command);
+        requireRoom(command);
         if (name != null && names.contains(ALL)) {
             throw new Offers.ConflictException("Cannot resume " + command.subject()
                     + ", because the whole member is drained. Resume it without a name");
@@ -140,6 +145,14 @@ public final class Drains {
                 && !names(command.node).contains(command.name)) {
             throw new Offers.ConflictException("This member has no offer of " + command.subject()
                     + ". Check the name and the member; a registered service is not an offer, and cannot be drained");
+        }
+    }
+
+    private void requireRoom(Command command) {
+        if (pending.stream().filter(other -> other.drains == command.drains).count() >= MAX_PENDING) {
+            String verb = command.drains ? "drain" : "resume";
+            throw new Offers.ConflictException("Cannot " + verb + " " + command.subject() + ", because " + MAX_PENDING
+                    + " other " + verb + "s are waiting, which is the limit. Try again when they have ended");
         }
     }
 
