@@ -2,8 +2,10 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.config.OfferEntry;
+import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.internal.discovery.Discovery;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collection;
@@ -48,11 +50,14 @@ final class OfferingMember extends GossipVerticle {
 
     private Future<Void> replace(List<OfferEntry> wanted, boolean isStart) {
         List<OfferEntry> former = List.copyOf(deployments.keySet());
-        List<Future<?>> starts = wanted.stream()
-                .filter(entry -> !former.contains(entry))
-                .<Future<?>>map(entry -> deploy(entry, isStart))
-                .toList();
-        return Future.join(starts)
+        List<OfferEntry> added =
+                wanted.stream().filter(entry -> !former.contains(entry)).toList();
+        // Without this check, callers would see the offers that fit until they are undone, and again at each retry.
+        return Discovery.of(vertx, new GossipAddresses(GossipAddresses.DEFAULT_PREFIX))
+                .offers()
+                .requireRoom(node(), added.stream().map(OfferEntry::key).toList())
+                .compose(fit -> Future.join(
+                        added.stream().map(entry -> deploy(entry, isStart)).toList()))
                 .compose(
                         started -> keepOnly(wanted),
                         failure -> keepOnly(former).transform(ended -> Future.failedFuture(failure)));

@@ -5,7 +5,9 @@ import static io.gossip.testkit.Waiting.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.config.ConfigSources;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.eventbus.internal.discovery.OfferKey;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.web.GossipServer;
@@ -36,6 +38,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the program's member with the setting {@code offer} beside real servers. */
 @Timeout(600)
@@ -210,6 +214,30 @@ final class ConfiguredOfferIT {
             assertThat(providers()).isEqualTo(providers);
             assertThat(member.options().toJson()).isEqualTo(options);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65507, 12000, the limit is 16384", "1400, 0, max-datagram"})
+    void aReloadWithoutRoomForOneOfferNeverListsTheOthers(int datagramBytes, int leasedBytes, String cause)
+            throws IOException {
+        String kept = "max-datagram: %d\noffer:\n  reports: tcp://:%d\n".formatted(datagramBytes, serve());
+        GossipServer member = start(kept);
+        awaitOffer("reports ready", "");
+        JsonObject lease = JsonObject.of("metadata", JsonObject.of("note", "x".repeat(leasedBytes)));
+        result(request(HttpMethod.PUT, "/api/v1/services/job/1?expires=10m").sendJsonObject(lease));
+
+        HttpResponse<Buffer> rejected = reload(
+                kept + "  fits: tcp://:%1$d\n  large: tcp://:%1$d+note=%2$s".formatted(serve(), "x".repeat(5_000)));
+
+        assertThat(rejected.statusCode()).as(rejected.bodyAsString()).isEqualTo(422);
+        assertThat(rejected.bodyAsString()).contains(cause);
+        // An offer that was listed for a moment would have left a tombstone.
+        assertThat(result(member.node().withState(access -> access.node(access.self())))
+                        .orElseThrow()
+                        .entries())
+                .extracting(KeyMutation::key)
+                .anyMatch(key -> key.startsWith(OfferKey.PREFIX + "reports/"))
+                .noneMatch(key -> key.startsWith(OfferKey.PREFIX + "fits/"));
     }
 
     private int serve() {
