@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154 # the variables of the rig
 #
-# What the tests of docs/guides/services-over-http.md share: the guide's blocks, and its three machines, which have its addresses.
+# The tests of docs/guides/services-over-http.md share the guide's blocks, and its three machines, which have its addresses.
 # The blocks run in $work_dir. Source it after .ci/lib/rig.sh. PROGRAM_CLASS_PATH replaces gossip-cli/target/gossip.jar.
 
 readonly ROOT=$PWD CLASS_PATH=${PROGRAM_CLASS_PATH:-$PWD/gossip-cli/target/gossip.jar}

@@ -234,7 +234,7 @@ class BalancedClientTest {
         final HttpClient client;
         final List<Offer> offers = new ArrayList<>();
 
-        /** What the first provider does instead of responding. */
+        /** Names the way in which the first provider fails to respond. */
         String sickness = "";
 
         int handledByFirst;

@@ -55,7 +55,7 @@ public final class ServiceCall {
     /** The addresses of the servers that have handled it. */
     public final List<String> handlers = new ArrayList<>();
 
-    /** What its handler did. */
+    /** Records how its handler treated it. */
     public Treatment treatment = Treatment.HEALTHY;
 
     /** How long a handler works on it. */
