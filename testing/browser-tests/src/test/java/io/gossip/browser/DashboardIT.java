@@ -389,6 +389,7 @@ class DashboardIT {
                             && browser.text("#event-view").contains("mortal is dead"));
             System.out.println("death shown " + millisSince(at) + " ms after its publication");
             assertThat(browser.text("#announcement")).isEqualTo("mortal is dead");
+            assertThat(browser.text("#dead-note")).isEqualTo("crashed or unreachable");
             browser.openDashboard(mortals.member(0).httpPort());
             browser.awaitText("#member-view tr.dead .c-state small", " s");
             browser.awaitText("#event-view", "mortal is dead");
