@@ -454,6 +454,25 @@ class ServiceClientIT {
                 .hasMessageContaining("closed");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aShutdownLetsTheCallOfAWebClientFinish(boolean balanced) {
+        HttpClient client = client(balanced, "orders", new HttpClientOptions());
+        HttpServer server = Waiting.result(vertx.createHttpServer()
+                .requestHandler(request -> {
+                    client.shutdown(1, TimeUnit.HOURS);
+                    request.response().end("done");
+                })
+                .listen(0, LOOPBACK));
+        offer(server.actualPort(), new OfferOptions());
+        WebClient web = WebClient.wrap(client);
+
+        assertThat(body(() -> web.get("/").send())).isEqualTo("done");
+        assertThat(Waiting.failure(web.get("/").send()))
+                .isInstanceOf(ConnectException.class)
+                .hasMessageContaining("closed");
+    }
+
     /** Starts a server that responds with the protocol and the authority of the request, and returns its port. */
     private int serve(boolean tls) {
         return serve(tls, LOOPBACK);

@@ -99,6 +99,19 @@ class BalancedClientTest {
         });
     }
 
+    @Test
+    void theCallsThatACloseBreaksBlameNoProvider() {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            rig.providers(1);
+            List<Future<?>> calls = rig.load(10, "/60000", 60_000);
+            rig.simulation.await(rig.client.close());
+            rig.sleep(1_000);
+
+            assertThat(calls).allMatch(Future::failed);
+            assertThat(rig.simulation.timeline().toString()).doesNotContain("avoids");
+        });
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
     void earlyCancellationsDoNotCountAgainstAProvider(HttpVersion version) {
