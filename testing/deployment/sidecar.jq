@@ -5,7 +5,7 @@
 def java(arguments): {
   image: $image,
   command: (["/opt/gossip/runtime/bin/java", "-Xmx96m", "-cp", "/opt/gossip/lib/gossip.jar:/classes"] + arguments),
-  volumeMounts: [{name: "classes", mountPath: "/classes"}]
+  volumeMounts: [{name: "classes", mountPath: "/classes"}, {name: "server-tmp", mountPath: "/tmp"}]
 };
 
 def caller:
@@ -32,7 +32,7 @@ def caller:
       .spec.template.spec |= (
         .initContainers[0].image = $image
         | .containers[0] += java(["Reports"])
-        | .volumes += [{name: "classes", configMap: {name: "sidecar-classes"}}])
+        | .volumes += [{name: "classes", configMap: {name: "sidecar-classes"}}, {name: "server-tmp", emptyDir: {}}])
       | ., caller
     else . end)
 | {apiVersion: "v1", kind: "List", items: (. + [
