@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+import java.io.PrintWriter;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/** Runs the JUnit classes in the arguments, for {@code .ci/release/manual}. It fails unless each has a test, and all tests run and pass. */
+public final class RunTests {
+    public static void main(String[] classes) {
+        PrintWriter out = new PrintWriter(System.out, true); // Some tests replace System.out.
+        boolean hasPassed = classes.length > 0;
+        for (String name : classes) {
+            SummaryGeneratingListener listener = new SummaryGeneratingListener();
+            LauncherFactory.create()
+                    .execute(LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(name)).build(), listener);
+            TestExecutionSummary summary = listener.getSummary();
+            long found = summary.getTestsFoundCount();
+            long passed = summary.getTestsSucceededCount();
+            boolean isComplete = found > 0
+                    && passed == found
+                    && summary.getContainersSucceededCount() == summary.getContainersFoundCount();
+            summary.printFailuresTo(out, 30);
+            out.printf(
+                    "%s: %d of %d tests passed in %d s: %s%n",
+                    isComplete ? "ok" : "FAILED", passed, found, (summary.getTimeFinished() - summary.getTimeStarted()) / 1_000, name);
+            hasPassed &= isComplete;
+        }
+        System.exit(hasPassed ? 0 : 1);
+    }
+}
