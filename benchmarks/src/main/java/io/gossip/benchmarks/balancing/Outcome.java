@@ -4,7 +4,7 @@ package io.gossip.benchmarks.balancing;
 import io.vertx.core.json.JsonObject;
 
 /**
- * What became of the requests of one contestant in one row.
+ * The results of the requests of one contestant in one row.
  *
  * @param failed includes those that hung
  * @param hung the requests that had not ended well after the load

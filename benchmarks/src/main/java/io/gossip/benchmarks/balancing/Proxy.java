@@ -32,7 +32,7 @@ final class Proxy extends ChildProcess {
                 default-server check
             """;
 
-    /** What an expert adds: a limit, repeated GETs, ejection after errors, and an end to the requests of a dead server. */
+    /** An expert adds a limit, repeated GETs, ejection after errors, and an end to the requests of a dead server. */
     private static final String TUNING = """
                 option abortonclose
                 timeout queue 1s

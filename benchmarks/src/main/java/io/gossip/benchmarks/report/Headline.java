@@ -30,8 +30,8 @@ record Headline(String label, String anchor, String otherSystem, String ours, St
                 .filter(UNITS::containsKey)
                 .map(" "::concat)
                 .orElse("");
-        String ours = result.cell(fields[3], fields[4]) + unit;
-        String theirs = result.cell(fields[3], fields[5]) + unit;
+        String ours = firstFigure(result.cell(fields[3], fields[4])) + unit;
+        String theirs = firstFigure(result.cell(fields[3], fields[5])) + unit;
         double ratio = value(ours) / value(theirs);
         return new Headline(
                 fields[0], fields[1], fields[5], ours, theirs, fields[6].equals("higher") ? ratio : 1 / ratio);
@@ -56,6 +56,10 @@ record Headline(String label, String anchor, String otherSystem, String ours, St
     String toValuesRow() {
         return "| [" + label + "](" + ReportGenerator.RUNS_PAGE + "#" + anchor + ") | " + ours + " | " + otherSystem
                 + ": " + (isLoss() ? "**" + theirs + "**" : theirs) + " |\n";
+    }
+
+    private static String firstFigure(String cell) {
+        return cell.split(";", 2)[0];
     }
 
     private static double value(String cell) {
