@@ -548,6 +548,7 @@ final class EngineDriver {
         if (!events.isEmpty()) {
             tableChanged(events);
         }
+        listeners.refillsMayHaveEnded();
     }
 
     private void tableChanged(List<MemberEvent> events) {

@@ -4,16 +4,22 @@ package io.gossip.explorer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.eventbus.ClusterView;
+import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.KeyEvent;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
+import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -70,6 +76,34 @@ class SubscriberTest {
         });
     }
 
+    /** The next round can be seconds away, as while a new member looks up its seed nodes. */
+    @Test
+    void aVanishedKeyExpiresWithTheDatagramThatEndsItsRefill() {
+        Simulation.run(1, simulation -> {
+            Host first = simulation.addHost("owner");
+            Member owner = start(simulation, first, first, ProtocolChoice.AUTO);
+            Member reader = start(simulation, simulation.addHost("reader"), first, ProtocolChoice.AUTO);
+            simulation.await(owner.call(vertx -> write(vertx, 0, new Random(1))));
+            simulation.sleep(Duration.ofSeconds(20));
+            List<String> events = new ArrayList<>();
+            simulation.await(reader.call(vertx -> ClusterView.follow(vertx, "gossip")
+                    .map(view -> view.onKeys("k", event -> events.add(event.key() + " " + event.kind())))));
+
+            Fault partition = simulation.network().partition(List.of(first));
+            simulation.await(
+                    owner.call(vertx -> GossipService.create(vertx, "gossip").delete("k7")));
+            simulation.sleep(Duration.ofSeconds(700));
+            partition.end();
+            NodeIdentity identity = nodeOf(owner).self();
+            MemberTable table = NodeInternals.of(nodeOf(reader)).members();
+            simulation.await(() -> table.copy(identity).isRefilling());
+            simulation.await(() -> !table.copy(identity).isRefilling());
+            simulation.sleep(Duration.ofMillis(1));
+
+            assertThat(events).containsExactly("7 EXPIRED");
+        });
+    }
+
     @Test
     void aBlockedHandlerOfAClusterManagersNodeSkipsToTheLatestState() {
         Simulation.run(1, simulation -> {
@@ -117,6 +151,11 @@ class SubscriberTest {
         simulation.await(
                 member.call(vertx -> vertx.deployVerticle(new GossipVerticle(new GossipOptions().setNode(options)))));
         return member;
+    }
+
+    private static GossipNode nodeOf(Member member) {
+        return VertxLocalMemberRegistry.node(Objects.requireNonNull(member.vertx()), new GossipAddresses("gossip"))
+                .orElseThrow();
     }
 
     private static Future<Void> write(Vertx vertx, int from, Random random) {

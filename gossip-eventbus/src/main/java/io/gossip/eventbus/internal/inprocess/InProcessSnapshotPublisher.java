@@ -96,7 +96,9 @@ public final class InProcessSnapshotPublisher {
     /** Notifies readers if refills have ended. Call this between protocol steps, when the snapshot has all that the node has. */
     public void checkRefills() {
         SnapshotUpdate before = current;
-        if (before != null && !before.refilling().stream().allMatch(isRefilling)) {
+        if (before != null
+                && !before.refilling().isEmpty()
+                && !before.refilling().stream().allMatch(isRefilling)) {
             notifyReaders(before.picture(), null, refillingAmong(before.refilling().stream()));
         }
     }

@@ -33,6 +33,7 @@ public final class ApplicationListenerDispatcher {
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
     private final List<Handler<List<MemberEvent>>> tableReaders = new CopyOnWriteArrayList<>();
     private final List<Runnable> pauseObservers = new CopyOnWriteArrayList<>();
+    private final List<Runnable> refillObservers = new CopyOnWriteArrayList<>();
     private final List<Handler<Duration>> roundObservers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Handler<List<ClusterEvent>> changeHandler;
     private volatile @Nullable Runnable catchUpHandler;
@@ -86,6 +87,16 @@ public final class ApplicationListenerDispatcher {
 
     public void pauseChanged() {
         pauseObservers.forEach(observer -> invoke("observer", Runnable::run, observer));
+    }
+
+    /** Adds an observer of the steps that may end a refill, and returns the action that removes it. */
+    public Runnable observeRefills(Runnable observer) {
+        refillObservers.add(observer);
+        return () -> refillObservers.remove(observer);
+    }
+
+    public void refillsMayHaveEnded() {
+        refillObservers.forEach(observer -> invoke("observer", Runnable::run, observer));
     }
 
     public void observeMembers(Handler<List<MemberEvent>> reader) {

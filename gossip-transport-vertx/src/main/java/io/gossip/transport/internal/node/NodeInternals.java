@@ -126,6 +126,9 @@ public abstract class NodeInternals {
     /** Calls an observer on the node's context when the pause of a member has changed. Returns the action that removes it. */
     public abstract Runnable observePauses(Runnable observer);
 
+    /** Calls an observer on the node's context after each datagram and round, which may have ended a refill. Returns the action that removes it. */
+    public abstract Runnable observeRefills(Runnable observer);
+
     /** Returns the node's member table, which may be read only on the node's context. */
     public abstract MemberTable members();
 

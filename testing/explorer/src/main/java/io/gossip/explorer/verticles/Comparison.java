@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * A look needs a turn of both the application and the node, so a frozen process needs no exemption.
  */
 final class Comparison {
-    /** They span more than a round of gossip, at whose end a view learns that keys have been fetched again. */
     static final int LOOKS = 30;
 
     static final long GAP_MILLIS = 50;

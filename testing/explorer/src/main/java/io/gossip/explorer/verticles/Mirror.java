@@ -56,19 +56,6 @@ public final class Mirror {
         return agreesWith(truth, refilling) ? null : Truth.difference(rows(), truth.rows());
     }
 
-    /** Returns the keys that only this mirror has, by member. Members that are being fetched again are left out. */
-    Map<NodeIdentity, Set<String>> surplusKeys(Mirror truth, Set<NodeIdentity> refilling) {
-        Map<NodeIdentity, Set<String>> surplus = new TreeMap<>();
-        truth.keys.forEach((member, expected) -> {
-            Set<String> own = new TreeSet<>(keys.getOrDefault(member, Map.of()).keySet());
-            own.removeAll(expected.keySet());
-            if (!own.isEmpty() && !refilling.contains(member)) {
-                surplus.put(member, own);
-            }
-        });
-        return surplus;
-    }
-
     private Set<String> rows() {
         Set<String> rows = new TreeSet<>();
         states.forEach((member, state) -> rows.add(member + " " + state));

@@ -77,10 +77,7 @@ final class Subscribers extends VerticleBase {
         if (late != null) {
             comparison.add(Checker.SUBSCRIBERS, "the late consumer of JSON", late.difference(table, Set.of()));
         }
-        comparison.add(Checker.SUBSCRIBERS, "onMembers and onKeys", viewed.difference(table, table.keys.keySet()));
-        // Each refill ends at a time of its own, so the delays of two members must not add up.
-        viewed.surplusKeys(table, truth.refilling())
-                .forEach((member, keys) -> comparison.add(Checker.SUBSCRIBERS, "onKeys of " + member, "keeps " + keys));
+        comparison.add(Checker.SUBSCRIBERS, "onMembers and onKeys", viewed.difference(table, truth.refilling()));
         comparison.add(
                 Checker.SUBSCRIBERS,
                 "onChange",

@@ -12,7 +12,6 @@ import io.gossip.explorer.history.Life;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -68,15 +67,6 @@ class ReadersTest {
         assertThat(mirror(1).difference(mirror(1), Set.of())).isNull();
         assertThat(List.of(mirror(), mirror(1, 1), mirror(1, 3)))
                 .allMatch(wrong -> wrong.difference(mirror(1), Set.of()) != null);
-    }
-
-    @Test
-    void aViewKeepsAVanishedKeyOnlyDuringARefill() {
-        Mirror view = mirror(1);
-        view.keys.put(MEMBER, Map.of("old", "value@1"));
-
-        assertThat(view.surplusKeys(mirror(1), Set.of(MEMBER))).isEmpty();
-        assertThat(view.surplusKeys(mirror(1), Set.of())).isEqualTo(Map.of(MEMBER, Set.of("old")));
     }
 
     @Test
