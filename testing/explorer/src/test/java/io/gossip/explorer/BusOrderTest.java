@@ -153,6 +153,30 @@ class BusOrderTest {
         });
     }
 
+    /** A frozen sender reads no pong, so it cannot hold that time against the connection. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWaitForADeadConnectionStandsStillWhileTheSenderIsFrozen(boolean isPaused) {
+        run((trio, received) -> {
+            trio.stream(1, 4);
+            trio.simulation
+                    .network()
+                    .connections(trio.sender.host(), trio.consumer.host(), Port.BUS)
+                    .get(0)
+                    .drop(Direction.BOTH);
+            trio.stream(45, 4);
+            (isPaused ? trio.sender.pause() : trio.sender.stallApplication()).endAfter(ofSeconds(50));
+            trio.simulation.sleep(ofSeconds(50));
+            int resumed = trio.writes.size();
+
+            trio.stream(30, 4);
+            assertThat(received).hasSize(4);
+            trio.stream(10, 4);
+
+            assertThat(received).isSorted().containsAll(trio.all().subList(resumed, trio.writes.size()));
+        });
+    }
+
     @Test
     void theMessagesBehindAConnectionToALostMachineFailAtNodeLeft() {
         run((trio, received) -> {

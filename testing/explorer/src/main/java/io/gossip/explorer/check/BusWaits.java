@@ -19,7 +19,7 @@ import java.util.Set;
 record BusWaits(History history, Faults faults) {
     private static final long PING_MILLIS = 20_000;
 
-    /** A sender gives up on a connection that makes no progress for this long. */
+    /** A sender gives up on a connection that makes no progress for this much of its own running time. */
     private static final long DRAIN_MILLIS = 65_000;
 
     private static final long DEAD_MILLIS = PING_MILLIS + DRAIN_MILLIS + Faults.RECONNECT_MILLIS;
@@ -91,17 +91,31 @@ record BusWaits(History history, Faults faults) {
                 continue;
             }
             if (fault.isBusConnection && fault.step().millis() > PING_MILLIS) { // dropped, not reset
-                until = Math.max(until, fault.from() + DEAD_MILLIS);
+                until = Math.max(until, afterRunning(sender, fault.from(), DEAD_MILLIS));
             } else if (Faults.backsOff(fault) && fault.step().action() != Action.BLOCK_PEER_PORT) {
                 firstLoss = fault.from() > retransmitted ? fault.from() : firstLoss;
-                double backoff = Math.min(fault.to() - firstLoss, DRAIN_MILLIS);
-                retransmitted = Math.max(retransmitted, fault.to() + backoff + Faults.RECONNECT_MILLIS);
+                double backoff = fault.to() - firstLoss;
+                double drained = Math.min(fault.to() + backoff, afterRunning(sender, fault.to(), DRAIN_MILLIS));
+                retransmitted = Math.max(retransmitted, drained + Faults.RECONNECT_MILLIS);
             }
         }
         return history.forgotten.stream()
                 .filter(connection -> connection.time() <= sent
                         && connection.addresses().equals(List.of(sender.address, receiver.address)))
-                .mapToDouble(connection -> connection.time() + DEAD_MILLIS)
+                .mapToDouble(connection -> afterRunning(sender, connection.time(), DEAD_MILLIS))
                 .reduce(Math.max(until, retransmitted), Math::max);
+    }
+
+    /** {@return when the event loops of a sender's application, which watch its connections, have run for some time} */
+    private double afterRunning(Life sender, double from, long millis) {
+        double end = from + millis;
+        double counted = from;
+        for (Disturbance freeze : faults.on(sender, sender)) {
+            if (freeze.step().action().freezesApplication() && freeze.from() < end && freeze.to() > counted) {
+                end += freeze.to() - Math.max(counted, freeze.from());
+                counted = freeze.to();
+            }
+        }
+        return end;
     }
 }

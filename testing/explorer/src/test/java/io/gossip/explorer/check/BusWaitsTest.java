@@ -51,15 +51,40 @@ class BusWaitsTest extends ForgedHistory {
     void aRequestMayFailOnlyUntilTheWaitMustHaveEnded(String kind, int seconds) {
         switch (kind) {
             case "dropped" -> drop();
-            case "forgotten" ->
-                history.forgotten.add(new History.Forgotten(List.of(two.address, one.address), 100_000));
+            case "forgotten" -> forget();
             default -> List.of(100, 120).forEach(from -> disturb(Action.ISOLATE, 1, 0, from, 10));
         }
-        send(Mode.REQUEST, seconds - 1);
-        assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
+        assertWaitEndsAt(seconds);
+    }
 
-        send(Mode.REQUEST, seconds);
-        assertFails(Checker.EVENT_BUS);
+    /** The second freeze overlaps the first, and both last from 110 s to 210 s. */
+    @ParameterizedTest
+    @CsvSource({"dropped, PAUSE", "dropped, STALL_APPLICATION", "forgotten, SUSPEND"})
+    void theWaitStandsStillWhileTheSenderIsFrozen(String kind, Action freeze) {
+        if (kind.equals("dropped")) {
+            drop();
+        } else {
+            forget();
+        }
+        disturb(freeze, 2, 0, 110, 20);
+        disturb(Action.PAUSE, 2, 0, 120, 90);
+        assertWaitEndsAt(287);
+    }
+
+    /** TCP would retransmit at 300 s, but the sender waits for only 65 s of its running time. */
+    @Test
+    void aFrozenSenderWaitsLongerForARetransmission() {
+        disturb(Action.ISOLATE, 1, 0, 100, 100);
+        disturb(Action.PAUSE, 2, 0, 210, 20);
+        assertWaitEndsAt(287);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PAUSE, 1, 110", "STALL_NODE, 2, 110", "PAUSE, 2, 190"})
+    void noOtherFreezeProlongsTheWait(Action freeze, int member, int from) {
+        drop();
+        disturb(freeze, member, 0, from, 20);
+        assertWaitEndsAt(187);
     }
 
     @Test
@@ -89,6 +114,18 @@ class BusWaitsTest extends ForgedHistory {
 
         two.options.setKeepMessages(false);
         assertFails(Checker.EVENT_BUS);
+    }
+
+    private void assertWaitEndsAt(int seconds) {
+        send(Mode.REQUEST, seconds - 1);
+        assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
+
+        send(Mode.REQUEST, seconds);
+        assertFails(Checker.EVENT_BUS);
+    }
+
+    private void forget() {
+        history.forgotten.add(new History.Forgotten(List.of(two.address, one.address), 100_000));
     }
 
     private void drop() {
