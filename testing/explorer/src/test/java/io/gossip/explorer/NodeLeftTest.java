@@ -171,6 +171,22 @@ class NodeLeftTest {
                 .allSatisfy(member -> assertThat(member.manager().getNodes()).hasSize(3));
     }
 
+    /** Only the two neighbours are refused before the block. */
+    @Test
+    void aCrashWhosePeerPortIsBlockedAtOnceIsLeftToMissingHeartbeats() {
+        Expect.passes(
+                Scenario.of(1, 5, Seeds.ALL)
+                        .withoutConsistentData()
+                        .with(Trait.NEW_DEFAULTS)
+                        .startAll()
+                        .sleep(6_000)
+                        .kill(1)
+                        .sleep(6)
+                        .blockPeerPort(1, 10_000)
+                        .sleep(10_000),
+                Checker.NODE_LEFT);
+    }
+
     /** The cut keeps member 1 from confirming the end of the first process. */
     @Test
     void aPredecessorThatStillSeemsLiveDoesNotEndTheDelayOfItsSilentSuccessor() {

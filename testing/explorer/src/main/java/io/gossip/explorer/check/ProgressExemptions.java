@@ -24,6 +24,9 @@ final class ProgressExemptions {
     /** A member that resumes holds its map operations this long for a peer that sends nothing. */
     private static final long CATCH_UP_MILLIS = 10_000;
 
+    /** It gives up on that peer once the others have brought it no progress for this time. */
+    private static final long NO_PROGRESS_MILLIS = 5_000;
+
     /** Voters remember up to three false alarms, and forget one each minute. */
     private static final long ADAPTATION_MILLIS = 180_000;
 
@@ -195,7 +198,8 @@ final class ProgressExemptions {
     /** {@return why a member that has been ready may fail readiness} A fault at a peer counts only once that peer is back with writes that it missed. */
     @Nullable
     Reason forUnreadiness(Life life, double time) {
-        if (faults.hasResumed(life, time - CATCH_UP_MILLIS, time) && isCutOff(life, time, time)) {
+        if ((faults.hasResumed(life, time - CATCH_UP_MILLIS, time) && isCutOff(life, time, time))
+                || awaitsPeerAfterSuspend(life, time)) {
             return Reason.RESUMED;
         }
         return Reason.CUT_OFF.when(faults.isVictim(life, time)
@@ -209,6 +213,25 @@ final class ProgressExemptions {
                                         time,
                                         fault -> fault.overlaps(write.invoked, write.returned)
                                                 && (fault.to() <= time || Faults.impairsPeerPort(fault)))));
+    }
+
+    /**
+     * {@return whether the link to one peer has not worked since a suspend, and the other links only just do} TCP backs off in a suspend, so
+     * their backlogs arrive late, and each counts as progress.
+     */
+    private boolean awaitsPeerAfterSuspend(Life life, double time) {
+        return faults.on(life, life).stream()
+                .filter(fault -> fault.step().action() == Action.SUSPEND && fault.to() <= time)
+                .mapToDouble(Faults::repaired)
+                .filter(repaired -> time <= repaired + NO_PROGRESS_MILLIS)
+                .anyMatch(repaired -> history.lives.stream()
+                        .anyMatch(peer -> peer.runsWithin(time, time)
+                                && faults.isBroken(
+                                        life,
+                                        peer,
+                                        time,
+                                        time,
+                                        fault -> Faults.hitsData(fault) && fault.from() <= repaired)));
     }
 
     /** A sender may not know yet that a consumer has crashed, or has left behind a broken link to it or to the member that tells it of the consumer. */

@@ -6,6 +6,8 @@ import static io.gossip.explorer.check.Checker.SETTLE_MILLIS;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.NodeEvent;
+import io.gossip.explorer.scenario.Action;
+import io.gossip.explorer.scenario.Step;
 import java.util.List;
 
 /** The rules for the calls of a {@code NodeListener}. */
@@ -87,11 +89,28 @@ final class RosterRules {
         boolean isWitnessed = ended.wasKilled
                 && ended.options.isLifeLine()
                 && !isHiddenByRestart(ended, to)
+                && !isHiddenByFault(ended)
                 && history.lives.stream()
                         .allMatch(life -> life.equals(ended) || life.leaving > to || life.ended < from);
         return (ended.ending == Life.Ending.STOPPED || isWitnessed)
                 && !faults.isTouched(ended, from, to)
                 && !faults.isTouched(observer, from, to);
+    }
+
+    /** Each member confirms a crash by a refusal of the peer port, so the links of the host matter beyond the end of the process. */
+    private boolean isHiddenByFault(Life ended) {
+        return history.disturbances.stream()
+                .anyMatch(fault -> fault.hits(ended)
+                        && fault.overlaps(ended.ended, ended.ended + History.CONFIRMATION_MILLIS)
+                        && hidesRefusal(fault.step()));
+    }
+
+    private static boolean hidesRefusal(Step step) {
+        Action action = step.action();
+        return action == Action.BLOCK_PEER_PORT
+                || action == Action.ISOLATE
+                || action == Action.SUSPEND
+                || ((action == Action.LOSE || action == Action.DELAY) && Faults.hides(step));
     }
 
     /** A crash is confirmed only by a silent gossip port or by a newer generation. */

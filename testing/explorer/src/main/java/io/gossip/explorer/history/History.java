@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that the checkers know of a run. Each list is in the order of time. */
 public final class History {
+    /** A host must outlive a killed process by this time, so that all members can confirm the crash at its port. */
+    public static final long CONFIRMATION_MILLIS = 1_000;
+
     /** The time of something that has not happened. */
     public static final double NEVER = Double.POSITIVE_INFINITY;
 

@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The numbered members of a scenario: their hosts, their settings, and the process that each runs. */
 final class Cluster {
-    /** A host must outlive a killed process by this time, so that all members can confirm the crash at its port. */
-    private static final long CONFIRMATION_MILLIS = 1_000;
-
     /** The time for which the exit of a JVM waits for the handover. */
     private static final Duration EXIT_LIMIT = ofSeconds(30);
 
@@ -160,7 +157,7 @@ final class Cluster {
         if (isElsewhere && (number != 1 || history.seedAddresses.isEmpty())) {
             host(number).powerOff();
             history.lives.stream()
-                    .filter(life -> life.member == number && now() - life.ended < CONFIRMATION_MILLIS)
+                    .filter(life -> life.member == number && now() - life.ended < History.CONFIRMATION_MILLIS)
                     .forEach(life -> life.wasKilled = false);
             endFaults(
                     number, action -> action != Action.ISOLATE_PAIR && !action.targetsName() && !action.targetsDisk());

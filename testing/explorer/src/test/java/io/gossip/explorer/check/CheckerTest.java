@@ -639,6 +639,25 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void aKillIsReportedPromptlyUnlessAFaultHidesItsPeerPortAtOnce() {
+        end(one, 100, Ending.CRASHED);
+        one.wasKilled = true;
+        one.vertxId = "one";
+        two.nodeEvents.add(new Life.NodeEvent(0, one.vertxId, true));
+        two.nodeEvents.add(new Life.NodeEvent(106_000, one.vertxId, false));
+        history.ended = 400_000;
+        disturb(Action.BLOCK_GOSSIP, 1, 0, 100.006, 20);
+        disturb(Action.BLOCK_PEER_PORT, 1, 0, 101.001, 20);
+        assertFails(Checker.NODE_LEFT);
+
+        disturb(Action.BLOCK_PEER_PORT, 1, 0, 101, 20);
+        assertPasses(Checker.NODE_LEFT);
+
+        two.nodeEvents.remove(1);
+        assertFails(Checker.NODE_LEFT);
+    }
+
+    @Test
     void aNodeGetsOnlyRunningTimeToRecoverFromAStall() {
         disturb(Action.STALL_NODE, 1, 0, 40, 10);
         history.probes.add(new Probe(one, 55_001, false, true, false, List.of()));
@@ -649,6 +668,24 @@ class CheckerTest extends ForgedHistory {
         assertPasses(Checker.HEALTH_UP);
 
         history.probes.add(new Probe(one, 55_101, false, true, false, List.of()));
+        assertFails(Checker.HEALTH_UP);
+    }
+
+    @Test
+    void aMemberAwaitsASilentPeerOnlyUntilItsOtherLinksHaveWorkedForFiveSeconds() {
+        history.isOrdinary = true;
+        disturb(Action.SUSPEND, 1, 0, 40, 6); // its links work again at 54 s
+        history.probes.add(new Probe(one, 59_000, false, false, true, List.of("missing_data")));
+        assertFails(Checker.HEALTH_UP);
+
+        disturb(Action.BLOCK_BUS, 2, 0, 51, 20);
+        disturb(Action.SUSPEND, 3, 0, 54.001, 20);
+        assertFails(Checker.HEALTH_UP);
+
+        disturb(Action.SUSPEND, 2, 0, 54, 20);
+        assertExcused(Checker.HEALTH_UP, Reason.RESUMED);
+
+        history.probes.add(new Probe(one, 59_001, false, false, true, List.of("missing_data")));
         assertFails(Checker.HEALTH_UP);
     }
 
