@@ -217,6 +217,45 @@ class ExemptionScenarioTest {
         excused(scenario, Checker.AVAILABILITY, Reason.SLOW_DISK);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStalledApplicationBeginsItsHandoverOnlyWhenItResumes(boolean closesNodeFirst) {
+        Scenario stalled = Scenario.of(1, 3, Seeds.ALL)
+                .startAll()
+                .sleep(6_000)
+                .stop(3)
+                .awaitEnd(3)
+                .sleep(2_000)
+                .stallApplication(1, 30_000);
+        Scenario scenario = (closesNodeFirst ? stalled.closeNode(1) : stalled.stop(1))
+                .sleep(29_000)
+                .isolate(2, 40_000)
+                .awaitEnd(1);
+
+        excused(scenario, Checker.QUORUM, Reason.HEIR_UNREACHABLE);
+    }
+
+    /** A known limit of disks. */
+    @Test
+    void oneLostDirectoryCostsTheQuorumUntilAVoterThatNeverJoinedIsReplaced() {
+        excused(withAbsentVoter().kill(1).wipeDisk(1), Checker.RECOVERY, Reason.NEVER_JOINED);
+
+        Scenario replaced = withAbsentVoter().start(3).awaitReady(3).sleep(10_000);
+        assertThat(passes(replaced.kill(1).wipeDisk(1), Checker.RECOVERY).history().groups)
+                .hasSize(1);
+    }
+
+    /** The third member is lost just before the bootstrap, and still counts as live. */
+    private static Scenario withAbsentVoter() {
+        return Scenario.of(1, 3, Seeds.ALL)
+                .with(Trait.DISKS)
+                .with(Trait.NEW_DEFAULTS)
+                .startAll()
+                .sleep(500)
+                .powerOff(3)
+                .sleep(10_000);
+    }
+
     /** A known limit of the bootstrap. */
     @Test
     void aPairWhoseBootstrapWasInterruptedReplacesItsFirstGroupAtOnce() {

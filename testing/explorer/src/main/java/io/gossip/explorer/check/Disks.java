@@ -29,8 +29,16 @@ final class Disks {
         if (group.hasDiverged) {
             return Reason.OLDER_COPY;
         }
-        return Reason.DISKS_LOST.when(!group.votersAt(History.NEVER)
-                .haveMajority(voter -> voter.lostDisk == History.NEVER && !voter.isOutdated));
+        Group.Voters voters = group.votersAt(History.NEVER);
+        if (!voters.haveMajority(Disks::isIntact)) {
+            return Reason.DISKS_LOST;
+        }
+        return Reason.NEVER_JOINED.when(!voters.all().stream().allMatch(Disks::isIntact)
+                && !voters.haveMajority(voter -> isIntact(voter) && voter.groups.containsValue(group)));
+    }
+
+    private static boolean isIntact(Life voter) {
+        return voter.lostDisk == History.NEVER && !voter.isOutdated;
     }
 
     private boolean hasAcknowledged(Group group) {

@@ -70,6 +70,8 @@ public final class Exemptions {
         VOTERS_CRASHED,
         /** The directories of half of the last voters were wiped, corrupted or replaced with older copies. */
         DISKS_LOST,
+        /** A bootstrap chose a voter that never joined the group, and directories were lost before it was replaced. Together, they were half of the last voters. */
+        NEVER_JOINED,
         /** A replica took part in Raft after it had resumed from files that lacked what it had promised. This excuses harm to users only if a property of Raft was violated. */
         OLDER_COPY,
         /** The member's disk was full or failing during its start, or those of all voters were while an entry should have aged. */

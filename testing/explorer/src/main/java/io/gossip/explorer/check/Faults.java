@@ -134,6 +134,16 @@ final class Faults {
                         < runningMillis);
     }
 
+    /** {@return until when the application of a process was stalled from a time on; that time if it was not} */
+    double stalledUntil(Life life, double time) {
+        double until = history.disturbances.stream()
+                .filter(fault ->
+                        fault.step().action() == Action.STALL_APPLICATION && fault.hits(life) && fault.from() <= time)
+                .mapToDouble(Disturbance::to)
+                .reduce(time, Math::max);
+        return until > time ? stalledUntil(life, until) : time;
+    }
+
     /** {@return since when pauses and outages have left a process no time to reconnect before a time; that time if it had some} */
     double silentSince(Life life, double time) {
         double since = history.disturbances.stream()

@@ -181,8 +181,10 @@ final class Groups {
     /** {@return whether a stopping voter, had it waited, would have reached an heir and a majority of the voters} */
     private boolean couldHandOver(Group group, Life leaver) {
         Group.Voters voters = group.votersAt(leaver.ended);
-        double from = leaver.leaving + HANDOVER_MILLIS - FORMATION_MILLIS;
-        double to = leaver.leaving + HANDOVER_MILLIS;
+        // A close needs the event loop of the application, and the hook of an exit does not.
+        double begun = leaver.hasDrained ? leaver.leaving : faults.stalledUntil(leaver, leaver.leaving);
+        double to = begun + HANDOVER_MILLIS;
+        double from = to - FORMATION_MILLIS;
         Predicate<Life> runs = voter -> voter.equals(leaver)
                 || voter.ended > to
                 || (!voter.hasEndedAbruptly() && voter.leaving >= leaver.leaving);

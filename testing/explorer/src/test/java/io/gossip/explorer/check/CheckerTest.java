@@ -764,6 +764,25 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void theHandoverOfAStalledApplicationBeginsWhenItResumes() {
+        first.voters.put(40_000.0, voters(one, two));
+        end(two, 105, Ending.STOPPED);
+        two.leaving = 50_000;
+        disturb(Action.ISOLATE, 1, 0, 80, 30);
+        disturb(Action.ISOLATE, 3, 0, 80, 30);
+        disturb(Action.STALL_APPLICATION, 1, 0, 49, 31);
+        disturb(Action.STALL_APPLICATION, 2, 0, 49, 5);
+        disturb(Action.STALL_APPLICATION, 2, 0, 55, 25);
+        assertFails(Checker.QUORUM);
+
+        disturb(Action.STALL_APPLICATION, 2, 0, 53, 3);
+        assertExcused(Checker.QUORUM, Reason.HEIR_UNREACHABLE);
+
+        two.hasDrained = true;
+        assertFails(Checker.QUORUM);
+    }
+
+    @Test
     void aMemberThatFoundNoSeedNodeDoesNotAwaitItsPromotion() {
         end(one, 50, Ending.CRASHED);
         start(1, 51);

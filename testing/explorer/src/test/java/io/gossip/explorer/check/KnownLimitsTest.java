@@ -236,6 +236,27 @@ class KnownLimitsTest extends ForgedHistory {
     }
 
     @Test
+    void oneLostDirectoryCostsTheQuorumOnlyBesideAVoterThatNeverJoined() {
+        history.hasDisks = true;
+        succeed(one, 10, MAP_PUT, "value", null);
+        end(three, 0.5, Ending.CRASHED);
+        three.groups.clear();
+        end(one, 50, Ending.CRASHED);
+        recover("no quorum", false, 190_000, null);
+        assertFails(Checker.QUORUM);
+        assertFails(Checker.RECOVERY);
+
+        one.lostDisk = 60_000;
+        assertExcused(Checker.QUORUM, Reason.NEVER_JOINED);
+        assertExcused(Checker.RECOVERY, Reason.NEVER_JOINED);
+
+        three.ended = 2_000;
+        three.groups.put(first.born, first);
+        assertFails(Checker.QUORUM);
+        assertFails(Checker.RECOVERY);
+    }
+
+    @Test
     void aClearMissesAnEntryOnlyUntilItsMemberHasMetTheWriter() {
         history.cacheCalls.add(new CacheCall(Method.PUT, one, false, 0, 60_000, 50_000, 50_001, false));
         history.cacheCalls.add(new CacheCall(Method.CLEAR, two, false, 0, 60_000, 51_000, 51_001, false));
