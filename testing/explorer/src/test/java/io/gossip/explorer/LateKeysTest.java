@@ -5,15 +5,23 @@ import static io.gossip.explorer.Expect.passes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.core.engine.ReservedKeys;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
+import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Port;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +81,67 @@ class LateKeysTest {
                             .copy(requireNonNull(plain.node()).self())
                             .lacksFirstKeys())
                     .isTrue();
+        });
+    }
+
+    /** A member writes its event bus address at the end of its join, and so after what it has published in the gossip fallback. */
+    @Test
+    void mapsAreReplicatedWhileTheEventBusAddressIsQueuedBehindOtherKeys() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setMaxDatagramBytes(1_232);
+            fleet.start(1, 0);
+            Member first = fleet.data.get(0);
+            GossipNode node = requireNonNull(first.node());
+            fleet.at(
+                    first,
+                    vertx -> node.withState(access -> {
+                        new Random(1).longs(10_000).forEach(number -> access.set("key" + number, "value"));
+                        for (String key : List.of(EventBusReservedKeys.NODE, ReservedKeys.CAN)) {
+                            Optional<String> value = access.get(key);
+                            access.setReserved(key, Optional.of(""));
+                            access.setReserved(key, value);
+                        }
+                        return true;
+                    }));
+            fleet.simulation.network().delay(first.host(), Duration.ofMillis(100));
+
+            fleet.start(1, 0);
+
+            Member second = fleet.data.get(1);
+            fleet.put(first, Fleet.SESSIONS, "first");
+            fleet.put(second, Fleet.SESSIONS, "second");
+            assertThat(fleet.size(first, Fleet.SESSIONS)).isEqualTo(2);
+            assertThat(fleet.size(second, Fleet.SESSIONS)).isEqualTo(2);
+            assertThat(NodeInternals.of(requireNonNull(second.node()))
+                            .members()
+                            .copy(node.self())
+                            .lacksFirstKeys())
+                    .isTrue();
+        });
+    }
+
+    @Test
+    void aMemberThatResumesReportsOneThatWasJoiningBeforeItsSuspend() {
+        Fleet.run(1, fleet -> {
+            fleet.start(2, 0);
+            Member sleeper = fleet.data.get(0);
+            Host host = fleet.newHost("data");
+            fleet.simulation.network().delay(sleeper.host(), Duration.ofMillis(100));
+            sleeper.host().block(Port.PEER);
+            host.block(Port.PEER);
+            Member joining = fleet.launch(host);
+            fleet.simulation.sleep(Duration.ofMillis(700));
+            assertThat(fleet.problems(sleeper)).isEmpty();
+
+            fleet.simulation
+                    .network()
+                    .partition(List.of(sleeper.host(), fleet.data.get(1).host()));
+            Fault suspend = sleeper.host().suspend();
+            fleet.simulation.await(joining.ready());
+            suspend.end();
+            fleet.simulation.sleep(Duration.ofMillis(500));
+
+            assertThat(fleet.problems(sleeper)).contains(Kind.LAGGING_MEMBERS);
         });
     }
 

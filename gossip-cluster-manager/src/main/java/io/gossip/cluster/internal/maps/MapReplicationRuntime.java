@@ -189,18 +189,23 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** {@return the other data members that may be serving} */
     ServingMembers serving() {
         long nowNanos = environment.nanoTime();
-        long nowMillis = nowMillis();
         return new ServingMembers(peers().map(member -> {
                     ServingMembers.Peer peer = ServingMembers.Peer.of(member, nowNanos);
                     Long since = noticedAtMillis.get(member.identity());
                     if (since != null && !Patience.isStopping(member)) {
-                        peer = peer.joiningFor(nowMillis - since);
+                        peer = peer.joiningFor(maxAgeMillis(since));
                     }
                     return peer(member).mayReplicateUnseen()
-                            ? peer.unansweredFor(TimeUnit.NANOSECONDS.toMillis(nowNanos - member.listedAtNanos()))
+                            ? peer.unansweredFor(
+                                    maxAgeMillis(TimeUnit.NANOSECONDS.toMillis(member.listedAtNanos() - startNanos)))
                             : peer;
                 })
                 .toList());
+    }
+
+    /** {@return how long ago a time may be for the other members} They go on while a suspend stops this member's clock. */
+    private long maxAgeMillis(long sinceMillis) {
+        return replica.hasResumedSince(sinceMillis) ? Long.MAX_VALUE : nowMillis() - sinceMillis;
     }
 
     /** {@return whether a live member may be lagging although no event has announced it} */
@@ -242,7 +247,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
 
     private void updatePeers() {
         Set<NodeIdentity> live = others.stream()
-                .filter(member -> member.isPresent() && member.replicates())
+                .filter(member -> member.isConnectable(isReady))
                 .map(GossipedReplicationPeerInfo::identity)
                 .collect(Collectors.toSet());
         position = (int)
@@ -421,6 +426,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         }
         isReady = true;
         replica.markReady();
+        if (others.stream().anyMatch(member -> member.isConnectable(true) != member.isConnectable(false))) {
+            updatePeers();
+        }
         publishUpToDate();
     }
 

@@ -92,7 +92,7 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
     @Override
     public void opened(NodeIdentity peer, PeerPortMessageStream stream, boolean isOutgoing) {
         GossipedReplicationPeerInfo member = members.apply(peer);
-        if (member != null && member.isPresent() && member.replicates()) {
+        if (member != null && member.isConnectable(replicator.isReady())) {
             new StreamConnection(peer, member.publicKey(), stream, isOutgoing).start();
             return;
         }

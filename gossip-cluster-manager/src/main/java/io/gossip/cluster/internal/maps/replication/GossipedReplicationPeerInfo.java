@@ -65,6 +65,16 @@ public record GossipedReplicationPeerInfo(Member member, long originNanos) {
         return isLive() && member.announces(EventBusReservedKeys.NODE);
     }
 
+    /**
+     * {@return whether this member replicates with the other one over TCP} The key that makes a member present is written again
+     * at the end of its join, so it can be queued behind the entries of the gossip fallback. Only a member that has joined goes
+     * ahead without that key, because a join fails if it ends in the middle of a transfer.
+     */
+    public boolean isConnectable(boolean hasJoined) {
+        boolean isKeyInTransit = isLive() && !member.copy().isSettled();
+        return replicates() && (isPresent() || (hasJoined && isKeyInTransit));
+    }
+
     /** {@return whether the member has completed its join} */
     public boolean isReady() {
         return ServingMembers.isReady(member);

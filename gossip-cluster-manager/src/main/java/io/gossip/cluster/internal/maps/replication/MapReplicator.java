@@ -100,6 +100,7 @@ public final class MapReplicator {
 
     private final SuspendDetector suspends;
     private final RunningClock clock;
+    private long lastPauseEndMillis = Long.MIN_VALUE;
     private long lastTickMillis;
     private long lastTickWallMillis;
     private long nextHeartbeatMillis;
@@ -130,6 +131,11 @@ public final class MapReplicator {
     /** {@return the time for which this member has been running, without its pauses} */
     public long runningMillis() {
         return clock.millisAt(environment.nowMillis());
+    }
+
+    /** {@return whether a pause or a suspend has ended since a time on the monotonic clock} */
+    public boolean hasResumedSince(long monotonicMillis) {
+        return lastPauseEndMillis >= monotonicMillis;
     }
 
     /**
@@ -415,9 +421,6 @@ public final class MapReplicator {
             }
         } else if (message instanceof ReplicationMessage.Synced) {
             peer.madeProgress(link, true, now);
-            if (environment.acceptsFloors(identity)) {
-                link.sendFloors(wallMillis);
-            }
         } else if (message instanceof ReplicationMessage.Hello
                 || message instanceof ReplicationMessage.Handover
                 || message instanceof ReplicationMessage.SyncPlan
@@ -444,6 +447,10 @@ public final class MapReplicator {
         for (PeerAckAndBackoffState peer : peers.values()) {
             ReplicationProtocolHandler link = peer.link();
             if (link != null) {
+                // The peer's capabilities can arrive after its synchronization.
+                if (link.areFloorsDue() && environment.acceptsFloors(peer.identity())) {
+                    link.sendFloors(environment.wallMillis());
+                }
                 link.flush();
             }
         }
@@ -546,6 +553,8 @@ public final class MapReplicator {
             resyncStartMillis = isResyncing ? resyncStartMillis : clock.millis();
             isResyncing = isReady;
             resumedAtMillis = clock.millis();
+            lastPauseEndMillis = monotonicMillis;
+            peers.values().forEach(PeerAckAndBackoffState::resumed);
             status.links().forEach(ReplicationProtocolHandler::resumed);
             store.suspects().addPause(monotonicMillis - lastTickMillis);
             if (suspendedMillis > 0) {
@@ -623,6 +632,11 @@ public final class MapReplicator {
         for (ReplicationProtocolHandler link : status.links()) {
             link.sendHeartbeat(isReady, environment.wallMillis());
         }
+    }
+
+    /** {@return whether this member has completed its join} */
+    public boolean isReady() {
+        return isReady;
     }
 
     /** Announces that this member has completed its join. */

@@ -22,6 +22,7 @@ final class PeerAckAndBackoffState {
     private long nextConnectMillis;
     private long disconnectedAtMillis;
     private long heardAtMillis;
+    private boolean isUnheardSincePause;
     private boolean isSyncedByGossip;
 
     private boolean isAwaited;
@@ -109,6 +110,17 @@ final class PeerAckAndBackoffState {
     /** Records that a message, or a part of one, has arrived. */
     void heard(long nowMillis) {
         heardAtMillis = nowMillis;
+        isUnheardSincePause = false;
+    }
+
+    /** Records that this member has resumed after a pause, which its running time does not show. */
+    void resumed() {
+        isUnheardSincePause = true;
+    }
+
+    /** {@return whether the peer's last message is too old to tell what it is doing} */
+    boolean isOutOfTouch(long nowMillis) {
+        return isUnheardSincePause || isSilent(nowMillis);
     }
 
     /** {@return whether the peer is live, but has had no connection for {@link PeerSyncStatusView#UNREACHABLE_MILLIS}} */

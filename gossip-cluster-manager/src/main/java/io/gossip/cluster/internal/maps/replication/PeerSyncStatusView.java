@@ -92,7 +92,7 @@ public final class PeerSyncStatusView {
         long now = runningMillis.getAsLong();
         return select(peer -> {
             // A peer whose connection has gone silent may have completed its join without this member.
-            boolean isSilent = linkIs(peer, ReplicationProtocolHandler::hasReceivedHello) && peer.isSilent(now);
+            boolean isSilent = linkIs(peer, ReplicationProtocolHandler::hasReceivedHello) && peer.isOutOfTouch(now);
             if (!peer.wasAwaited()) {
                 return peer.isReady() || isSilent;
             }

@@ -68,6 +68,7 @@ final class ReplicationProtocolHandler {
     private boolean hasSentSynced;
     private boolean isInSync;
     private boolean isPeerSynced;
+    private boolean hasSentFloors;
     private long inSyncDueAfterSequence = NOT_DUE;
 
     private boolean isPeerLeaving;
@@ -274,8 +275,13 @@ final class ReplicationProtocolHandler {
         }
     }
 
+    boolean areFloorsDue() {
+        return isPeerSynced && !hasSentFloors;
+    }
+
     /** Sends the removals that the peer's pull could not find, and that its next writes would lose against. */
     void sendFloors(long wallMillis) {
+        hasSentFloors = true;
         long[] pairs = store.floors().pairsFor(Math.min(wallMillis, peerWallMillis));
         if (pairs.length > 0) {
             connection.send(new ReplicationMessage.Floors(pairs));

@@ -313,6 +313,37 @@ class MapReplicatorTest {
     }
 
     @Test
+    void aJoiningMemberThatHasNotBeenHeardSinceAPauseIsLagging() {
+        fill(a, "", 20_000);
+        Member c = cluster.start();
+        cluster.runUntil(() -> c.size() > 0 && a.replica.status().trackedPeers().contains(c.identity));
+        cluster.partition(a, c);
+        cluster.run(200);
+        assertThat(a.replica.status().laggingPeers()).isEmpty();
+
+        a.freeze(3_000);
+        cluster.run(3_200);
+
+        assertThat(a.replica.status().laggingPeers()).containsExactly(c.identity);
+    }
+
+    @Test
+    void aPeerWhoseCapabilitiesArriveAfterItsSynchronizationStillGetsTheFloors() {
+        long[] floor = {1, VersionedMapEntry.nextTimestamp(0, a.wallMillis() + 3_600_000)};
+        cluster.run(1_000);
+        a.store.floors().addPairs(floor);
+        a.knowsCapabilities = false;
+        Member c = cluster.join();
+        cluster.run(1_000);
+        assertThat(c.store.floors().pairsFor(c.wallMillis())).isEmpty();
+
+        a.knowsCapabilities = true;
+        cluster.run(1_000);
+
+        assertThat(c.store.floors().pairsFor(c.wallMillis())).containsExactly(floor);
+    }
+
+    @Test
     void aMemberThatWasAwayLongerThanTombstonesLastBringsNothingBack() {
         a.write("removed", "old");
         b.write("removed, written by b", "old");

@@ -123,6 +123,7 @@ final class SimulatedCluster {
         final List<NodeIdentity> timedOutPeers = new ArrayList<>();
         long clockErrorMillis;
         long receivedBytes;
+        boolean knowsCapabilities = true;
 
         private final long monotonicOffset = random.nextLong(1_000_000_000);
         private final Map<NodeIdentity, Long> lastHeard = new TreeMap<>();
@@ -269,7 +270,7 @@ final class SimulatedCluster {
 
         @Override
         public boolean acceptsFloors(NodeIdentity peer) {
-            return true;
+            return knowsCapabilities;
         }
 
         @Override
