@@ -294,7 +294,7 @@ public final class LawBook {
      * @param sender the member that sent it, or null if an attacker did
      */
     public void receiving(int number, NodeIdentity receiver, GossipAddress source, @Nullable NodeIdentity sender) {
-        waiverTracker.receiving(source, sender);
+        waiverTracker.receiving(receiver, source, sender);
         if (sender == null) {
             receipts.forged(receiver, source);
             return;
@@ -345,9 +345,13 @@ public final class LawBook {
             if (keys.identity().equals(self)) {
                 histories.changed(keys);
             } else {
-                waiverTracker.copyChanged(keys);
+                waiverTracker.copyChanged(self, keys);
                 replicaChecker.checkChange(self, keys);
             }
+        } else if (event instanceof ClusterEvent.MemberRemoved) {
+            waiverTracker.removed(self, event.identity());
+        } else if (event instanceof ClusterEvent.MemberJoined) {
+            waiverTracker.joined(self, event.identity());
         }
         receipts.changed(self, event);
         EventReplayChecker replay = replays[number];

@@ -33,9 +33,14 @@ import org.jspecify.annotations.Nullable;
  * <p>The first two waivers end when all copies are intact and every datagram that could carry a wrong copy has been processed.
  * That can be never: an owner repairs only copies that are ahead of its own version, and a stopped owner repairs nothing.
  * {@link WriteReceiptChecker} tracks forged receipts itself.
+ *
+ * <p>An engine can keep the copy of a member that it has removed. It updates that copy without events and does not relay it, so
+ * the copy holds no waiver open. If it may have become wrong, the waivers open again when the engine lists the member with it.
  */
 final class ProtocolLimitWaiverTracker {
     private record LateDatagram(NodeIdentity receiver, NodeIdentity sender) {}
+
+    private record Copy(NodeIdentity holder, NodeIdentity owner) {}
 
     private static final long NEVER = Long.MAX_VALUE;
     private static final List<String> KEY_INVARIANTS = List.of(
@@ -48,6 +53,10 @@ final class ProtocolLimitWaiverTracker {
     private final Map<NodeIdentity, Long> closeAtNanos = new HashMap<>();
 
     private final Set<LateDatagram> lateDatagrams = new HashSet<>();
+    /** The copies of removed members, each with the invariants that a known limit may have made it violate. */
+    private final Map<Copy, Set<String>> unlisted = new HashMap<>();
+    /** The entries that have left {@link #unlisted} in this step. A copy that was kept is reported in the same step. */
+    private final Map<Copy, Set<String>> returning = new HashMap<>();
 
     private long nowNanos;
     private boolean hasSeenForgery;
@@ -73,10 +82,38 @@ final class ProtocolLimitWaiverTracker {
         }
     }
 
-    void receiving(GossipAddress source, @Nullable NodeIdentity sender) {
+    void receiving(NodeIdentity receiver, GossipAddress source, @Nullable NodeIdentity sender) {
         if (sender == null) {
             forgedSource = source;
             hasSeenForgery = true;
+        }
+        if (isSpoofed()) {
+            unlisted.forEach((copy, invariants) -> {
+                if (copy.holder().equals(receiver)) {
+                    invariants.addAll(KEY_INVARIANTS);
+                }
+            });
+        }
+    }
+
+    // An attacker that uses its own address must not be able to change the copy of a real member.
+    private boolean isSpoofed() {
+        return forgedSource != null && waivers.isMemberAddress(forgedSource);
+    }
+
+    void removed(NodeIdentity holder, NodeIdentity owner) {
+        if (histories.of(owner) != null && KEY_INVARIANTS.stream().anyMatch(waivers::permits)) {
+            Set<String> invariants = new HashSet<>(KEY_INVARIANTS);
+            invariants.removeIf(invariant -> !waivers.covers(invariant, owner));
+            unlisted.put(new Copy(holder, owner), invariants);
+        }
+    }
+
+    void joined(NodeIdentity holder, NodeIdentity owner) {
+        Copy copy = new Copy(holder, owner);
+        Set<String> invariants = unlisted.remove(copy);
+        if (invariants != null) {
+            returning.put(copy, invariants);
         }
     }
 
@@ -98,6 +135,7 @@ final class ProtocolLimitWaiverTracker {
 
     void stopped(NodeIdentity member) {
         stepEnded(); // an engine that throws stops in the middle of a step
+        unlisted.keySet().removeIf(copy -> copy.holder().equals(member));
         for (LateDatagram late : List.copyOf(lateDatagrams)) {
             if (late.receiver().equals(member)) {
                 relisted(member, late.sender());
@@ -107,15 +145,19 @@ final class ProtocolLimitWaiverTracker {
 
     void stepEnded() {
         forgedSource = null;
+        returning.clear();
     }
 
-    void copyChanged(ClusterEvent.KeysChanged keys) {
+    void copyChanged(NodeIdentity holder, ClusterEvent.KeysChanged keys) {
         NodeIdentity owner = keys.identity();
+        if (keys.reset()) {
+            returning
+                    .getOrDefault(new Copy(holder, owner), Set.of())
+                    .forEach(invariant -> openUntilIntact(invariant, owner));
+        }
         // A member keeps an invented identity unlisted at first, and may report its forged state in any later step.
         boolean isInvented = hasSeenForgery && histories.of(owner) == null;
-        // An attacker that uses its own address must not be able to change the copy of a real member.
-        boolean isSpoofed = forgedSource != null && waivers.isMemberAddress(forgedSource);
-        if (isInvented || isSpoofed) {
+        if (isInvented || isSpoofed()) {
             KEY_INVARIANTS.forEach(invariant -> openUntilIntact(invariant, owner));
         } else if (closeAtNanos.containsKey(owner) && !replicaChecker.isIntact(keys)) {
             closeAtNanos.put(owner, NEVER);
@@ -126,6 +168,11 @@ final class ProtocolLimitWaiverTracker {
         if (waivers.permits(invariant)) {
             waivers.open(invariant, owner);
             closeAtNanos.put(owner, NEVER);
+            unlisted.forEach((copy, invariants) -> {
+                if (copy.owner().equals(owner)) {
+                    invariants.add(invariant);
+                }
+            });
         }
     }
 

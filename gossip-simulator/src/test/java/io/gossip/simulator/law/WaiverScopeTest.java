@@ -17,6 +17,7 @@ import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
+import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.simulator.run.RunResult;
 import io.gossip.simulator.run.Simulation;
@@ -105,6 +106,93 @@ class WaiverScopeTest {
 
         review(6, ENTRY, 10 * SECOND);
         assertThat(invariants.isWaived(LawBook.OWN_STATE, OWNER)).isFalse();
+    }
+
+    @Test
+    void coversAForgedCopyAgainWhenItsRemovedOwnerReturns() {
+        forgeOwnersKey();
+        removeOwner();
+        review(1, ENTRY, 0);
+        assertThat(invariants.isWaived(LawBook.OWN_STATE, OWNER)).isFalse();
+
+        relistOwnerWith(FORGED);
+        assertThat(fixture.violated()).isEmpty();
+
+        review(2, ENTRY, 0);
+        removeOwner();
+        relistOwnerWith(FORGED);
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
+    @Test
+    void coversACopyThatWasForgedWhileItsOwnerWasRemoved() {
+        removeOwner();
+        fixture.receive(BYSTANDER.gossipAddress(), null);
+        assertThat(invariants.isWaived(LawBook.OWN_STATE, OWNER)).isFalse();
+
+        relistOwnerWith(FORGED);
+        assertThat(fixture.violated()).isEmpty();
+    }
+
+    @Test
+    void coversAForgeryThatWasRelayedWhileItsOwnerWasRemoved() {
+        removeOwner();
+        invariants.receiving(3, BYSTANDER, OWNER.gossipAddress(), null);
+        invariants.changed(3, BYSTANDER, new ClusterEvent.MemberJoined(OWNER));
+        invariants.changed(3, BYSTANDER, update(OWNER, 1, FORGED));
+        invariants.stopped(BYSTANDER);
+        review(1, ENTRY, 0);
+
+        relistOwnerWith(FORGED);
+        assertThat(fixture.violated()).isEmpty();
+    }
+
+    @Test
+    void doesNotCoverTheCopyOfARemovedMemberThatNoForgeryCanHaveReached() {
+        fixture.receive(BYSTANDER.gossipAddress(), null);
+        removeOwner();
+        fixture.receive(identity("attacker", 9).gossipAddress(), null);
+        invariants.receiving(3, BYSTANDER, OWNER.gossipAddress(), null);
+        invariants.stopped(BYSTANDER);
+
+        relistOwnerWith(FORGED);
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
+    @Test
+    void doesNotCoverACopyThatIsFetchedAgainAfterTheForgedOneWasDropped() {
+        forgeOwnersKey();
+        removeOwner();
+        review(1, ENTRY, 0);
+        fixture.receive(OWNER.gossipAddress(), OWNER, new ClusterEvent.MemberJoined(OWNER));
+        fixture.receive(OWNER.gossipAddress(), OWNER, wholeCopy(FORGED));
+
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
+    @Test
+    void coversOnlyTheStaleKeysOfARemovedMemberThatReusedItsGeneration() {
+        KeyMutation rewritten = new KeyMutation("k", "second run", 1, EntryStatus.SET);
+        removeOwner();
+        invariants.stopped(OWNER);
+        fixture.start(2, OWNER, rewritten);
+        review(1, rewritten, 0);
+
+        relistOwnerWith(ENTRY);
+        assertThat(invariants.isWaived(LawBook.AGREEMENT_ON_KEYS, OWNER)).isTrue();
+        assertThat(invariants.isWaived(LawBook.OWN_STATE, OWNER)).isFalse();
+    }
+
+    private void removeOwner() {
+        fixture.observe(new ClusterEvent.MemberRemoved(OWNER));
+    }
+
+    private void relistOwnerWith(KeyMutation held) {
+        fixture.receive(OWNER.gossipAddress(), OWNER, new ClusterEvent.MemberJoined(OWNER), wholeCopy(held));
+    }
+
+    private static ClusterEvent wholeCopy(KeyMutation held) {
+        return new ClusterEvent.KeysChanged(OWNER, true, 1, 0, List.of(KeyChange.of(held)));
     }
 
     @Test
