@@ -37,6 +37,12 @@ public final class LocalMapEntryStore {
     /** The time for which a member can be out of contact before that is noticed. */
     private static final long UNNOTICED_ABSENCE_MILLIS = 15_000;
 
+    /** A tombstone that ends this much too late was kept for an absent member, here or at the peer that sent it. */
+    private static final long OVERDUE_MILLIS = 1_000;
+
+    /** The members meet one by one after a partition, so the record of an overdue tombstone waits this long for unknown ones. */
+    private static final long REUNION_MILLIS = 60_000;
+
     /** The result of {@link #merge}. */
     public enum Merge {
         /** The entry is now in the store. */
@@ -331,6 +337,12 @@ public final class LocalMapEntryStore {
             } else if (isMemberAbsent()) {
                 overdueBuckets.set(index);
             } else {
+                if (sweepTime(entry) <= nowMillis - OVERDUE_MILLIS) {
+                    removals.add(
+                            RemovalRecords.hash(entry.key()),
+                            entry.removedUpTo(),
+                            nowMillis + REUNION_MILLIS - TOMBSTONE_MILLIS);
+                }
                 delete(entry);
             }
         }

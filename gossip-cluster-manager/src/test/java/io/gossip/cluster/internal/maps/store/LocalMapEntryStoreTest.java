@@ -88,6 +88,24 @@ class LocalMapEntryStoreTest {
         assertThat(store.get(KEY)).isNull();
     }
 
+    /** After a long partition, a member can meet the remover before it hears of the writer. */
+    @Test
+    void anOverdueRemovalWinsAgainstEarlierWritesForAnotherMinute() {
+        long metAtMillis = LocalMapEntryStore.TOMBSTONE_MILLIS + 30_000;
+        store.merge(entry(KEY, null, 10, 0));
+        store.merge(entry(key("on time"), null, 10, 30_000));
+        store.sweep(metAtMillis, Integer.MAX_VALUE);
+        assertThat(store.get(KEY)).isNull();
+
+        store.sweep(metAtMillis + 60_000, Integer.MAX_VALUE);
+        assertThat(mergeValue(KEY, 9)).isEqualTo(Merge.OBSOLETE);
+        assertThat(store.takeRemovalsToRepeat()).containsExactly(Map.entry(KEY, 10L));
+        assertThat(mergeValue(key("on time"), 9)).isEqualTo(Merge.APPLIED);
+
+        store.sweep(metAtMillis + 60_001, Integer.MAX_VALUE);
+        assertThat(mergeValue(KEY, 9)).isEqualTo(Merge.APPLIED);
+    }
+
     @Test
     void aDisplacedRemovalStillWinsAgainstEarlierWritesOfItsKeyAndOfNoOther() {
         store.merge(entry(KEY, null, 10, 0));
@@ -117,7 +135,7 @@ class LocalMapEntryStoreTest {
         long future = VersionedMapEntry.nextTimestamp(0, 5_000);
         store.floors().advance(1_000);
         store.merge(entry(KEY, null, future, 0));
-        store.sweep(2 * LocalMapEntryStore.TOMBSTONE_MILLIS, Integer.MAX_VALUE);
+        store.sweep(LocalMapEntryStore.TOMBSTONE_MILLIS, Integer.MAX_VALUE);
         store.seen().advance(1, future);
         assertThat(store.merge(entry(key("ignored"), null, future, 0))).isEqualTo(Merge.OBSOLETE);
 
