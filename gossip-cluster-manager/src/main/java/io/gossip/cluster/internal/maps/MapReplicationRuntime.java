@@ -86,6 +86,10 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     /** When each listed member first showed that it replicates the maps. */
     private final Map<NodeIdentity, Long> noticedAtMillis = new HashMap<>();
 
+    /** The listed members that were gone at the last review, although this member has not seen them leave. */
+    private Set<NodeIdentity> vanished = Set.of();
+
+    private boolean hasMemberVanished;
     private TimerHandle ticker = TimerHandle.NONE;
     private long fallbackBudgetBytes;
     private long fallbackVersion;
@@ -242,6 +246,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         } else if (event instanceof MemberEvent.Removed || event instanceof MemberEvent.SignerRevoked) {
             fallback.forget(member);
             replica.disconnect(member.identity());
+            hasMemberVanished |= hasVanished(member) && !vanished.contains(member.identity());
         }
     }
 
@@ -325,6 +330,7 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         fallback.review();
         backfills.review(fallbackVersion);
         reviewAbsentMembers();
+        reviewVanishedMembers();
         mayLag = replica.status().mayLackWrites();
         if (fallback.isActive()) { // max-state-bytes can change live
             fallbackBudgetBytes = MapByteBudgetCalculator.fallbackBytes(node.options(), environment.maxHeapBytes());
@@ -343,6 +349,27 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
     private void reviewAbsentMembers() {
         absent.update(replica.status().unsynchronizedPeers(), fallback.readers(), nowMillis());
         store.setMemberAbsent(hasReplica && absent.mayExist(nowMillis()), nowMillis());
+    }
+
+    /**
+     * Pulls the writes that a member may have given to only one peer before it ended. Its leave need not arrive, because gossip
+     * says no more about a member whose successor is live. A join does not wait for these pulls.
+     */
+    private void reviewVanishedMembers() {
+        Set<NodeIdentity> current = others.stream()
+                .filter(MapReplicationRuntime::hasVanished)
+                .map(GossipedReplicationPeerInfo::identity)
+                .collect(Collectors.toSet());
+        hasMemberVanished |= !vanished.containsAll(current);
+        vanished = current;
+        if (hasMemberVanished && isReady) {
+            hasMemberVanished = false;
+            replica.synchronizeAgain();
+        }
+    }
+
+    private static boolean hasVanished(GossipedReplicationPeerInfo peer) {
+        return peer.member().isProbablyGone() && !peer.member().hasLeft();
     }
 
     /** {@return the members that may be running and have not exchanged all writes with this one} */
