@@ -47,4 +47,9 @@ public interface ReplicaStore {
     default long flushMillis() {
         return 0;
     }
+
+    /** {@return for how long the oldest change that is being flushed has waited, or 0 if there is none} */
+    default long backlogMillis() {
+        return 0;
+    }
 }

@@ -24,6 +24,7 @@ final class Flush {
     private record Step(Action action, List<StoredRecord> records) {}
 
     final List<Runnable> waiting = new ArrayList<>();
+    final long queuedNanos;
 
     /** The lowest log index that it changes, or 0 if it changes what all output depends on. */
     long lowestIndex = Long.MAX_VALUE;
@@ -37,8 +38,9 @@ final class Flush {
     private final Deque<Step> steps = new ArrayDeque<>();
     private final Action append;
 
-    Flush(Action append) {
+    Flush(Action append, long queuedNanos) {
         this.append = append;
+        this.queuedNanos = queuedNanos;
     }
 
     void add(StoredRecord record) {

@@ -99,7 +99,8 @@ final class FlushQueue {
             return pending;
         }
         long salt = nextSalt();
-        Flush flush = new Flush(records -> files.append(records, salt));
+        Flush flush = new Flush(
+                records -> files.append(records, salt), wiring.nanoTime().getAsLong());
         if (isOpen()) {
             pending = flush;
             if (running == null) {
@@ -371,6 +372,13 @@ final class FlushQueue {
 
     private long queuedBytes() {
         return (pending == null ? 0 : pending.bytes) + (running == null ? 0 : running.bytes);
+    }
+
+    /** {@return the age of the running flush, including its wait for the previous one} */
+    long backlogMillis() {
+        return running == null
+                ? 0
+                : TimeUnit.NANOSECONDS.toMillis(wiring.nanoTime().getAsLong() - running.queuedNanos);
     }
 
     Journal.Stats stats(int lastTerm, long lastIndex) {

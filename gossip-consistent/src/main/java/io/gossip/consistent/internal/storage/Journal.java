@@ -380,6 +380,11 @@ public final class Journal {
             return queue.times.recentMillis();
         }
 
+        @Override
+        public long backlogMillis() {
+            return queue.backlogMillis();
+        }
+
         private void requireActive() {
             if (standing != Standing.ACTIVE) {
                 throw new IllegalStateException(
