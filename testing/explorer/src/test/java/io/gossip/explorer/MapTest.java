@@ -295,6 +295,23 @@ class MapTest {
         });
     }
 
+    /** After 7 s, the writer's TCP next retransmits when the reader has stopped waiting. */
+    @ParameterizedTest(name = "{0} s")
+    @ValueSource(ints = {3, 7, 10, 13})
+    void aMemberThatResumesDoesNotWaitForTheWritersTcpBackoff(int seconds) {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+            Member suspended = members.get(1);
+            simulation.await(call(members.get(0), map -> map.put("logged out", "bob")));
+            suspended.host().suspend().endAfter(ofSeconds(seconds));
+            call(members.get(0), map -> map.remove("logged out"));
+
+            simulation.sleep(ofSeconds(seconds));
+
+            assertThat(read(simulation, suspended, "logged out")).isNull();
+        });
+    }
+
     @Test
     void aMemberWhoseClockWasSetBackDuringASuspendServesNoSessionThatHasEnded() {
         Simulation.run(1, simulation -> {

@@ -503,7 +503,9 @@ public final class MapReplicator {
         pending.enforceDeadlines(now, peer -> environment.peerTimedOut(peer.identity()));
         for (PeerAckAndBackoffState peer : List.copyOf(peers.values())) {
             ReplicationProtocolHandler link = peer.link();
-            if (link != null && !peer.isAwaited() && link.queue().backlogBytes() > maxBacklogBytes(link)) {
+            boolean isTooFarBehind =
+                    link != null && !peer.isAwaited() && link.queue().backlogBytes() > maxBacklogBytes(link);
+            if (isTooFarBehind || peer.isStuckSincePause(now)) {
                 closeLink(peer);
             }
             maintainConnection(peer, now);

@@ -91,6 +91,7 @@ final class PeerAckAndBackoffState {
 
     void attach(ReplicationProtocolHandler opened) {
         link = opened;
+        isUnheardSincePause = false;
     }
 
     void detach(long nowMillis) {
@@ -121,6 +122,14 @@ final class PeerAckAndBackoffState {
     /** {@return whether the peer's last message is too old to tell what it is doing} */
     boolean isOutOfTouch(long nowMillis) {
         return isUnheardSincePause || isSilent(nowMillis);
+    }
+
+    /**
+     * {@return whether the peer is live, but its connection has stayed silent since this member's pause} During a suspend,
+     * the peer's TCP backs off, so its next retransmission can take as long as the suspend did. A new connection is faster.
+     */
+    boolean isStuckSincePause(long nowMillis) {
+        return isLive && isUnheardSincePause && isSilent(nowMillis);
     }
 
     /** {@return whether the peer is live, but has had no connection for {@link PeerSyncStatusView#UNREACHABLE_MILLIS}} */
