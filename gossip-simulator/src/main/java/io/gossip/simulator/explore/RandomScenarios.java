@@ -282,7 +282,13 @@ public final class RandomScenarios {
             // The protocol does not authenticate senders, so members accept what is sent in another member's name.
             hasForgeries = true;
         }
-        if (attack != Attack.GARBAGE && attack != Attack.MUTATE) {
+        if (attack == Attack.MUTATE) {
+            // A member accepts the keys of an unverified member from any address, because it may be behind NAT.
+            builder.excuseWhereAffected(LawBook.NOTHING_OVERLOOKED)
+                    .excuseWhereAffected(LawBook.NO_RESURRECTION_OF_KEYS)
+                    .excuseWhereAffected(LawBook.AGREEMENT_ON_KEYS);
+        }
+        if (attack != Attack.GARBAGE) {
             builder.excuseWhereAffected(LawBook.OWN_STATE);
         }
     }

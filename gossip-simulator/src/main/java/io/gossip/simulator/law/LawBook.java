@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +112,7 @@ public final class LawBook {
     }
 
     /**
-     * Creates the checker for one run. Scoped waivers need calls to {@link #receiving} and {@link #reviewWaivers}.
+     * Creates the checker for one run. Scoped waivers need calls to {@link #receiving}, {@link #received} and {@link #reviewWaivers}.
      *
      * @param members the number of members, which are numbered from 1
      * @param watchEvery the distance between watched members: 1 watches all, 2 every second one
@@ -303,6 +304,20 @@ public final class LawBook {
         if (replay != null && replay.hasRemoved(sender)) {
             waiverTracker.receivingFromRemoved(receiver, sender);
         }
+    }
+
+    /**
+     * Reports that a member has processed a datagram. A new heartbeat from its owner's address or from a seed node verifies the
+     * owner, and an attacker at another address must then be unable to change the receiver's copy.
+     *
+     * @param receiver the member
+     * @param source the source address of the datagram
+     * @param isSeed whether that is the address of a seed node
+     * @param heartbeats returns the heartbeat that the receiver has accepted for an identity, or 0 if it has none
+     */
+    public void received(
+            NodeIdentity receiver, GossipAddress source, boolean isSeed, ToLongFunction<NodeIdentity> heartbeats) {
+        waiverTracker.received(receiver, source, isSeed, heartbeats);
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li><b>A forged datagram changes a copy.</b> Gossip is not authenticated, so the copy may now be wrong, and other members
- *       replicate it. The invariants about keys are waived for the owner of that copy.
+ *       replicate it. The invariants about keys are waived for the owner of that copy. An attacker that uses its own
+ *       address can change only the copy of an unverified member, because that member may be behind NAT.
  *   <li><b>A generation is reused.</b> Copies of the earlier run cannot be distinguished from copies of the new one, so
  *       {@code agreement-on-keys} is waived for that identity.
  *   <li><b>A datagram arrives after its receiver has removed the sender.</b> It cannot be distinguished from that of a running
@@ -57,6 +59,8 @@ final class ProtocolLimitWaiverTracker {
     private final Map<Copy, Set<String>> unlisted = new HashMap<>();
     /** The entries that have left {@link #unlisted} in this step. A copy that was kept is reported in the same step. */
     private final Map<Copy, Set<String>> returning = new HashMap<>();
+    /** The copies whose holder has had no heartbeat from the owner's address or a seed node, each with its latest heartbeat. */
+    private final Map<Copy, Long> unverified = new HashMap<>();
 
     private long nowNanos;
     private boolean hasSeenForgery;
@@ -87,22 +91,39 @@ final class ProtocolLimitWaiverTracker {
             forgedSource = source;
             hasSeenForgery = true;
         }
-        if (isSpoofed()) {
+        if (forgedSource != null) {
             unlisted.forEach((copy, invariants) -> {
-                if (copy.holder().equals(receiver)) {
+                if (copy.holder().equals(receiver) && mayForge(copy)) {
                     invariants.addAll(KEY_INVARIANTS);
                 }
             });
         }
     }
 
-    // An attacker that uses its own address must not be able to change the copy of a real member.
-    private boolean isSpoofed() {
-        return forgedSource != null && waivers.isMemberAddress(forgedSource);
+    /** Returns whether an attacker sent the current datagram, and the trust rules let it change the copy of a real member. */
+    private boolean mayForge(Copy copy) {
+        return forgedSource != null && (waivers.isMemberAddress(forgedSource) || unverified.containsKey(copy));
+    }
+
+    void received(
+            NodeIdentity receiver, GossipAddress source, boolean isSeed, ToLongFunction<NodeIdentity> heartbeats) {
+        for (Copy copy : List.copyOf(unverified.keySet())) {
+            if (copy.holder().equals(receiver)) {
+                Long heartbeat = heartbeats.applyAsLong(copy.owner());
+                boolean isNew = !heartbeat.equals(unverified.put(copy, heartbeat));
+                if (isNew && (isSeed || source.equals(copy.owner().gossipAddress()))) {
+                    unverified.remove(copy);
+                }
+            }
+        }
+    }
+
+    private boolean mayBeWaived(NodeIdentity owner) {
+        return histories.of(owner) != null && KEY_INVARIANTS.stream().anyMatch(waivers::permits);
     }
 
     void removed(NodeIdentity holder, NodeIdentity owner) {
-        if (histories.of(owner) != null && KEY_INVARIANTS.stream().anyMatch(waivers::permits)) {
+        if (mayBeWaived(owner)) {
             Set<String> invariants = new HashSet<>(KEY_INVARIANTS);
             invariants.removeIf(invariant -> !waivers.covers(invariant, owner));
             unlisted.put(new Copy(holder, owner), invariants);
@@ -114,6 +135,10 @@ final class ProtocolLimitWaiverTracker {
         Set<String> invariants = unlisted.remove(copy);
         if (invariants != null) {
             returning.put(copy, invariants);
+        }
+        // A predecessor at the holder's own address cannot be behind NAT.
+        if (mayBeWaived(owner) && !owner.gossipAddress().equals(holder.gossipAddress())) {
+            unverified.put(copy, 0L);
         }
     }
 
@@ -136,6 +161,7 @@ final class ProtocolLimitWaiverTracker {
     void stopped(NodeIdentity member) {
         stepEnded(); // an engine that throws stops in the middle of a step
         unlisted.keySet().removeIf(copy -> copy.holder().equals(member));
+        unverified.keySet().removeIf(copy -> copy.holder().equals(member));
         for (LateDatagram late : List.copyOf(lateDatagrams)) {
             if (late.receiver().equals(member)) {
                 relisted(member, late.sender());
@@ -157,7 +183,7 @@ final class ProtocolLimitWaiverTracker {
         }
         // A member keeps an invented identity unlisted at first, and may report its forged state in any later step.
         boolean isInvented = hasSeenForgery && histories.of(owner) == null;
-        if (isInvented || isSpoofed()) {
+        if (isInvented || mayForge(new Copy(holder, owner))) {
             KEY_INVARIANTS.forEach(invariant -> openUntilIntact(invariant, owner));
         } else if (closeAtNanos.containsKey(owner) && !replicaChecker.isIntact(keys)) {
             closeAtNanos.put(owner, NEVER);

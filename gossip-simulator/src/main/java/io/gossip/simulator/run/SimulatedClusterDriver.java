@@ -328,6 +328,10 @@ final class SimulatedClusterDriver {
         invariants.heard(member.number, datagram.source());
         invariants.receiving(member.number, member.identity(), datagram.source(), datagram.sender());
         handle(member, new Input.Received(datagram.bytes(), datagram.source()));
+        if (member.isRunning() && !scenario.excusedWhereAffected().isEmpty()) {
+            boolean isSeed = factory.seedNodes(members).contains(datagram.source());
+            invariants.received(member.identity(), datagram.source(), isSeed, member.engine()::heartbeat);
+        }
     }
 
     private void drainLater(SimulatedMember member) {

@@ -28,6 +28,16 @@ class ExplorerTest {
     }
 
     @Test
+    void aScenarioWithMutatedDatagramsPermitsTheWaiversAboutKeys() {
+        assertThat(RandomScenarios.of(142542815209L).excusedWhereAffected())
+                .contains(
+                        LawBook.OWN_STATE,
+                        LawBook.NOTHING_OVERLOOKED,
+                        LawBook.NO_RESURRECTION_OF_KEYS,
+                        LawBook.AGREEMENT_ON_KEYS);
+    }
+
+    @Test
     void reportsTwoRunsThatDiffer() {
         Scenario scenario = Scenario.parse("scenario twice\nduration 5s");
         RunResult different = Simulation.run(scenario.toBuilder().randomSeed(2).build());

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 class WaiverScopeTest {
     private static final long SECOND = 1_000_000_000L;
     private static final KeyMutation FORGED = new KeyMutation("k", "forged", 1, EntryStatus.SET);
+    private static final NodeIdentity ATTACKER = identity("attacker", 9);
     private static final Set<String> SCOPED = Set.of(
             LawBook.OWN_STATE,
             LawBook.AGREEMENT_ON_KEYS,
@@ -151,7 +152,7 @@ class WaiverScopeTest {
     void doesNotCoverTheCopyOfARemovedMemberThatNoForgeryCanHaveReached() {
         fixture.receive(BYSTANDER.gossipAddress(), null);
         removeOwner();
-        fixture.receive(identity("attacker", 9).gossipAddress(), null);
+        fixture.receive(ATTACKER.gossipAddress(), null);
         invariants.receiving(3, BYSTANDER, OWNER.gossipAddress(), null);
         invariants.stopped(BYSTANDER);
 
@@ -181,6 +182,78 @@ class WaiverScopeTest {
         relistOwnerWith(ENTRY);
         assertThat(invariants.isWaived(LawBook.AGREEMENT_ON_KEYS, OWNER)).isTrue();
         assertThat(invariants.isWaived(LawBook.OWN_STATE, OWNER)).isFalse();
+    }
+
+    @Test
+    void coversAnUnverifiedMemberAgainstAnAttackerAtItsOwnAddress() {
+        introduceOwner();
+        hearOwner(BYSTANDER, false, 6);
+        hearOwner(OWNER, false, 6);
+        hearOwner(BYSTANDER, true, 6);
+        fixture.receive(ATTACKER.gossipAddress(), null, update(OWNER, 1, FORGED));
+        assertThat(fixture.violated()).isEmpty();
+
+        fixture.receive(ATTACKER.gossipAddress(), null, update(BYSTANDER, 1, FORGED));
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
+    @Test
+    void doesNotCoverAnUnverifiedMemberWithoutAnAttacker() {
+        introduceOwner();
+        fixture.receive(BYSTANDER.gossipAddress(), BYSTANDER, update(OWNER, 1, FORGED));
+
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
+    @Test
+    void doesNotCoverAMemberThatItsOwnHeartbeatHasVerified() {
+        introduceOwner();
+        hearOwner(OWNER, false, 6);
+        fixture.receive(ATTACKER.gossipAddress(), null, update(OWNER, 1, FORGED));
+
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
+    @Test
+    void doesNotCoverAMemberThatASeedNodeHasVerified() {
+        introduceOwner();
+        hearOwner(BYSTANDER, true, 6);
+        fixture.receive(ATTACKER.gossipAddress(), null, update(OWNER, 1, FORGED));
+
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
+    @Test
+    void doesNotCoverAPredecessorAtTheHoldersOwnAddress() {
+        NodeIdentity predecessor = new NodeIdentity("observer", 0, OBSERVER.gossipAddress());
+        fixture.start(3, predecessor, ENTRY);
+        fixture.receive(
+                ATTACKER.gossipAddress(),
+                null,
+                new ClusterEvent.MemberJoined(predecessor),
+                update(predecessor, 1, FORGED));
+
+        assertThat(fixture.violated()).containsExactly(LawBook.OWN_STATE);
+    }
+
+    @Test
+    void coversAnUnverifiedMemberWhoseCopyWasForgedWhileItWasRemoved() {
+        introduceOwner();
+        removeOwner();
+        fixture.receive(ATTACKER.gossipAddress(), null);
+        relistOwnerWith(FORGED);
+
+        assertThat(fixture.violated()).isEmpty();
+    }
+
+    private void introduceOwner() {
+        removeOwner();
+        fixture.receive(BYSTANDER.gossipAddress(), BYSTANDER, new ClusterEvent.MemberJoined(OWNER));
+        hearOwner(BYSTANDER, false, 5);
+    }
+
+    private void hearOwner(NodeIdentity sender, boolean isSeed, long heartbeat) {
+        invariants.received(OBSERVER, sender.gossipAddress(), isSeed, owner -> heartbeat);
     }
 
     private void removeOwner() {
