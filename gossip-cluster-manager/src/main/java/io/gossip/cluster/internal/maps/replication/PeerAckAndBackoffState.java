@@ -129,7 +129,8 @@ final class PeerAckAndBackoffState {
      * the peer's TCP backs off, so its next retransmission can take as long as the suspend did. A new connection is faster.
      */
     boolean isStuckSincePause(long nowMillis) {
-        return isLive && isUnheardSincePause && isSilent(nowMillis);
+        boolean hadTimeToSend = link != null && nowMillis - link.openedAtMillis() >= SILENT_MILLIS;
+        return isLive && isUnheardSincePause && isSilent(nowMillis) && hadTimeToSend;
     }
 
     /** {@return whether the peer is live, but has had no connection for {@link PeerSyncStatusView#UNREACHABLE_MILLIS}} */

@@ -9,6 +9,7 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -325,6 +326,30 @@ class MapReplicatorTest {
         cluster.run(3_200);
 
         assertThat(a.replica.status().laggingPeers()).containsExactly(c.identity);
+    }
+
+    @Test
+    void aPauseLeavesANewConnectionTwoSecondsForItsFirstMessage() {
+        AtomicBoolean isClosed = new AtomicBoolean();
+        ReplicationConnection silent = new ReplicationConnection() {
+            @Override
+            public void send(ReplicationMessage message) {}
+
+            @Override
+            public void close() {
+                isClosed.set(true);
+            }
+        };
+        cluster.partition(a, b);
+        cluster.run(3_000);
+        a.replica.connected(b.identity, silent, true);
+
+        a.freeze(1_000);
+        cluster.run(2_000);
+        assertThat(isClosed).isFalse();
+
+        cluster.run(1_000);
+        assertThat(isClosed).isTrue();
     }
 
     @Test
