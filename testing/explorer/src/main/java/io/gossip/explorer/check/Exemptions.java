@@ -22,6 +22,8 @@ public final class Exemptions {
         HEIR_UNREACHABLE,
         /** Wall clocks order concurrent writes, and the tokens of unrelated groups. One was wrong by more than the time between the two. */
         WRONG_CLOCK,
+        /** Wall clocks count milliseconds, so they cannot order two concurrent writes within the same one. */
+        SAME_MILLISECOND,
         /** Members keep a removal no longer than usual for a writer that they have never met. */
         UNKNOWN_WRITER,
         /** A fault or a crash hit the link between this member and one that it needed. */

@@ -146,12 +146,23 @@ final class SessionExemptions {
         if (write.argument == null && time >= write.invoked + TOMBSTONE_MILLIS && isForgotten(write)) {
             return Reason.UNKNOWN_WRITER;
         }
+        if (ancestry(write, writes).contains(earlier)) {
+            return null;
+        }
         double stamp = write.invoked - faults.clockErrorMillis(write.life, -1, write.invoked, write.returned);
-        return Reason.WRONG_CLOCK.when(!ancestry(write, writes).contains(earlier)
-                && ancestry(earlier, writes).stream().anyMatch(cause -> {
-                    double end = Math.min(cause.returned, cause.life.ended);
-                    return end + faults.clockErrorMillis(cause.life, 1, cause.invoked, end) > stamp;
-                }));
+        double earlierStamp = ancestry(earlier, writes).stream()
+                .mapToDouble(this::latestWallMillis)
+                .max()
+                .orElseThrow();
+        return earlierStamp > stamp
+                ? Reason.WRONG_CLOCK
+                : Reason.SAME_MILLISECOND.when(Math.floor(earlierStamp) == Math.floor(stamp));
+    }
+
+    /** {@return the latest time that the clock of its member may have shown at a write} */
+    private double latestWallMillis(Operation write) {
+        double end = Math.min(write.returned, write.life.ended);
+        return end + faults.clockErrorMillis(write.life, 1, write.invoked, end);
     }
 
     /** {@return a write, the one that it replaced at its member, and so on} Its timestamp is above theirs. */

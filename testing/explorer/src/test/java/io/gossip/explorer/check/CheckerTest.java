@@ -176,6 +176,21 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void anEarlierConcurrentWriteMayWinOnlyWithinTheSameMillisecond() {
+        Operation earlier = succeed(one, 49.999, SESSION_PUT, "first", null);
+        Operation write = succeed(two, 50.0009, SESSION_PUT, "second", null);
+        succeed(three, 200, SESSION_GET, null, "first");
+        earlier.returned = 49_999.99;
+        assertFails(Checker.DURABILITY);
+
+        earlier.returned = 50_000.1;
+        assertExcused(Checker.DURABILITY, Reason.SAME_MILLISECOND);
+
+        write.replaced = "first"; // so the two were not concurrent
+        assertFails(Checker.DURABILITY);
+    }
+
+    @Test
     void aRemovalIsNotKeptForAMemberThatNobodyHasMet() {
         Life stranger = startAlone(4, 45);
         succeed(stranger, 50, SESSION_PUT, "value", null);
