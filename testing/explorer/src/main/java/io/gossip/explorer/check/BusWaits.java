@@ -15,9 +15,13 @@ import java.util.Set;
 /**
  * The order that {@code keep-messages} promises, and its price: new messages wait for the old connection. After one short fault, that
  * ends within the aftermath that {@link Faults} allows. It takes longer if the connection is dead, or TCP backs off through several faults.
+ * The backoff also delays a sender without the setting, until that sender replaces the connection.
  */
 record BusWaits(History history, Faults faults) {
     private static final long PING_MILLIS = 20_000;
+
+    /** A sender notices a silent connection within the ping interval and the ping reply interval. */
+    private static final long REPLACED_MILLIS = 2 * PING_MILLIS + Faults.RECONNECT_MILLIS;
 
     /** A sender gives up on a connection that makes no progress for this much of its own running time. */
     private static final long DRAIN_MILLIS = 65_000;
@@ -80,7 +84,7 @@ record BusWaits(History history, Faults faults) {
 
     /** {@return until when the earlier faults may keep a message at its sender} */
     double until(Life sender, Life receiver, double sent) {
-        if (!keepsOrder(sender) || sender.equals(receiver)) {
+        if (sender.equals(receiver)) {
             return sent;
         }
         double until = sent;
@@ -98,6 +102,9 @@ record BusWaits(History history, Faults faults) {
                 double drained = Math.min(fault.to() + backoff, afterRunning(sender, fault.to(), DRAIN_MILLIS));
                 retransmitted = Math.max(retransmitted, drained + Faults.RECONNECT_MILLIS);
             }
+        }
+        if (!keepsOrder(sender)) {
+            return sent < afterRunning(sender, firstLoss, REPLACED_MILLIS) ? Math.max(sent, retransmitted) : sent;
         }
         return history.forgotten.stream()
                 .filter(connection -> connection.time() <= sent

@@ -116,6 +116,31 @@ class BusWaitsTest extends ForgedHistory {
         assertFails(Checker.EVENT_BUS);
     }
 
+    /** TCP may retransmit at 160 s, but the sender has replaced the connection at 140 s. */
+    @Test
+    void withoutTheSettingOnlyARequestOnTheOldConnectionMayFail() {
+        two.options.setKeepMessages(false);
+        disturb(Action.ISOLATE, 1, 0, 100, 15);
+        disturb(Action.ISOLATE, 1, 0, 128, 2);
+        assertWaitEndsAt(142);
+    }
+
+    /** The aftermath of the second fault ends at 113 s, but TCP has backed off since the first. */
+    @Test
+    void withoutTheSettingAPublicationWaitsForTheBackoffOfRepeatedFaults() {
+        two.options.setKeepMessages(false);
+        disturb(Action.ISOLATE, 1, 0, 100, 4);
+        send(Mode.PUBLISH, 114);
+        consumer.cancelled = 120_000;
+        assertFails(Checker.EVENT_BUS);
+
+        disturb(Action.ISOLATE, 1, 0, 107, 2);
+        assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
+
+        consumer.cancelled = 120_001;
+        assertFails(Checker.EVENT_BUS);
+    }
+
     private void assertWaitEndsAt(int seconds) {
         send(Mode.REQUEST, seconds - 1);
         assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
