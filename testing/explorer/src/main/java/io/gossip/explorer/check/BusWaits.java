@@ -16,6 +16,7 @@ import java.util.Set;
  * The order that {@code keep-messages} promises, and its price: new messages wait for the old connection. After one short fault, that
  * ends within the aftermath that {@link Faults} allows. It takes longer if the connection is dead, or TCP backs off through several faults.
  * The backoff also delays a sender without the setting, until that sender replaces the connection.
+ * With or without the setting, a sender loses what it writes to a dropped connection, and needs running time to notice the drop.
  */
 record BusWaits(History history, Faults faults) {
     private static final long PING_MILLIS = 20_000;
@@ -49,9 +50,12 @@ record BusWaits(History history, Faults faults) {
                 && !waits(sender, receiver, Math.nextDown(only.from()));
     }
 
-    /** {@return whether a request or its reply may wait for an old connection} */
+    /** {@return whether a request or its reply may wait for an old connection, or be lost in it} */
     boolean delaysRequest(Life sender, Life receiver, double sent) {
-        return waits(sender, receiver, sent) || waits(receiver, sender, sent);
+        return waits(sender, receiver, sent)
+                || waits(receiver, sender, sent)
+                || usesDropped(sender, receiver, sent)
+                || usesDropped(receiver, sender, sent);
     }
 
     /** {@return whether a recovery was late because of a request that had to wait, and ended within that wait} */
@@ -65,17 +69,34 @@ record BusWaits(History history, Faults faults) {
                                 && delaysRequest(request.life, owner, recovery.finished())));
     }
 
-    /** {@return whether a message may still wait when its request times out, its consumer or sender goes, or the next fault begins} */
+    /** {@return whether a message may be lost in a dropped connection, or still wait when its request times out, its consumer or sender goes, or the next fault begins} */
     boolean mayMiss(BusMessage message, Subscription consumer) {
         Life sender = message.life;
         if (message.mode == BusMessage.Mode.REQUEST) {
             return delaysRequest(sender, consumer.life, message.sent);
+        }
+        if (usesDropped(sender, consumer.life, message.sent)) {
+            return true;
         }
         double until = until(sender, consumer.life, message.sent);
         return until > message.sent
                 && (Math.min(consumer.cancelled, history.ended) <= until
                         || Math.min(sender.leaving, consumer.life.leaving) <= until
                         || faults.isBroken(sender, consumer.life, message.sent, until, fault -> true));
+    }
+
+    /** {@return whether a sender has not run for long enough to replace its dropped connection} Only a freeze makes this outlast the fault. */
+    private boolean usesDropped(Life sender, Life receiver, double sent) {
+        return faults.on(sender, receiver).stream()
+                .filter(fault -> isDrop(fault) && fault.client.equals(sender.address))
+                .anyMatch(drop -> Math.max(sender.started, receiver.started) <= drop.from()
+                        && drop.from() <= sent
+                        && sent < afterRunning(sender, drop.from(), REPLACED_MILLIS));
+    }
+
+    /** {@return whether a fault dropped a bus connection silently} A reset is recorded as a short drop. */
+    private static boolean isDrop(Disturbance fault) {
+        return fault.isBusConnection && fault.step().millis() > PING_MILLIS;
     }
 
     private boolean waits(Life sender, Life receiver, double sent) {
@@ -94,7 +115,7 @@ record BusWaits(History history, Faults faults) {
             if (fault.from() > sent) {
                 continue;
             }
-            if (fault.isBusConnection && fault.step().millis() > PING_MILLIS) { // dropped, not reset
+            if (isDrop(fault)) {
                 until = Math.max(until, afterRunning(sender, fault.from(), DEAD_MILLIS));
             } else if (Faults.backsOff(fault) && fault.step().action() != Action.BLOCK_PEER_PORT) {
                 firstLoss = fault.from() > retransmitted ? fault.from() : firstLoss;

@@ -52,7 +52,7 @@ public final class Exemptions {
         NEVER_LED,
         /** A hiccup left a connection of the bus idle for so long that a firewall forgot it, with the messages in it. */
         FORGOTTEN_CONNECTION,
-        /** A message waited for a connection of the bus that was dead, or that backed off after a long or repeated fault. */
+        /** A message was written to a dead connection of the bus, or waited for one that was dead or backed off after a long or repeated fault. */
         BEHIND_OLD_CONNECTION,
         /** An operation needs the event loop of its node. This never excuses two holders. */
         NODE_STALLED,

@@ -14,6 +14,9 @@ public final class Disturbance {
     /** For a dropped connection: whether it carried the event bus. */
     public boolean isBusConnection;
 
+    /** For a dropped connection: the address of the host that opened it. On the event bus, only that end sends messages. */
+    public String client = "";
+
     /** For a pause: whether it is one of the many of a starved member. */
     public boolean isPartOfStarvation;
 

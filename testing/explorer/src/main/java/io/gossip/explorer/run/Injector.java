@@ -251,6 +251,7 @@ final class Injector {
         Step timed = new Step(Action.DROP_CONNECTION, step.target(), step.amount(), repairMillis);
         Disturbance fault = new Disturbance(timed, Set.copyOf(lost.addresses()), cluster.now());
         fault.isBusConnection = lost.leadsTo(Port.BUS);
+        fault.client = lost.addresses().get(0);
         history.disturbances.add(fault);
     }
 

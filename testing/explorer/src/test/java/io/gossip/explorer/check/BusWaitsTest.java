@@ -141,6 +141,41 @@ class BusWaitsTest extends ForgedHistory {
         assertFails(Checker.EVENT_BUS);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PUBLISH, true", "PUBLISH, false", "REQUEST, false"})
+    void aDroppedConnectionLosesMessagesUntilItsSenderHasRunForThePingTime(Mode mode, boolean keepsMessages) {
+        two.options.setKeepMessages(keepsMessages);
+        drop();
+        disturb(Action.STALL_APPLICATION, 2, 0, 110, 50);
+        send(mode, 191);
+        assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
+
+        send(mode, 192);
+        assertFails(Checker.EVENT_BUS);
+    }
+
+    @Test
+    void aDroppedConnectionInTheOtherDirectionLosesOnlyReplies() {
+        two.options.setKeepMessages(false);
+        drop();
+        history.disturbances.get(0).client = one.address;
+        disturb(Action.STALL_APPLICATION, 1, 0, 110, 50);
+        disturb(Action.STALL_APPLICATION, 2, 0, 110, 50);
+        send(Mode.REQUEST, 191);
+        assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
+
+        send(Mode.PUBLISH, 191);
+        assertFails(Checker.EVENT_BUS);
+    }
+
+    @Test
+    void aFrozenReceiverDoesNotProlongTheLossInADroppedConnection() {
+        drop();
+        disturb(Action.STALL_APPLICATION, 1, 0, 110, 50);
+        send(Mode.PUBLISH, 170);
+        assertFails(Checker.EVENT_BUS);
+    }
+
     private void assertWaitEndsAt(int seconds) {
         send(Mode.REQUEST, seconds - 1);
         assertExcused(Checker.EVENT_BUS, Reason.BEHIND_OLD_CONNECTION);
@@ -157,6 +192,7 @@ class BusWaitsTest extends ForgedHistory {
         Disturbance drop = new Disturbance(
                 new Step(Action.DROP_CONNECTION, 1, 0, 40_000), Set.of(one.address, two.address), 100_000);
         drop.isBusConnection = true;
+        drop.client = two.address;
         history.disturbances.add(drop);
     }
 
