@@ -235,6 +235,32 @@ class ExemptionScenarioTest {
         excused(scenario, Checker.QUORUM, Reason.HEIR_UNREACHABLE);
     }
 
+    /** The member restarts while a partition hides the only seed node, so it meets nobody. The partition ends some time after its close begins. */
+    private static Scenario closedAsStranger(long healMillis) {
+        return Scenario.of(1, 3, Seeds.PLAIN_NODE)
+                .startAll()
+                .sleep(6_000)
+                .split(3, 20_000 + healMillis)
+                .powerOff(1)
+                .sleep(12_000)
+                .start(1)
+                .sleep(8_000)
+                .closeNode(1)
+                .awaitEnd(1);
+    }
+
+    @Test
+    void aSeedNodeThatReturnsBetweenTheEndsOfANodeAndItsProcessIntroducesNoHeir() {
+        excused(closedAsStranger(25_500), Checker.DURABILITY, Reason.HEIR_UNREACHABLE);
+    }
+
+    @Test
+    void aSeedNodeThatReturnsWithinTheLimitOfAStopIntroducesAnHeir() {
+        Outcome outcome = passes(closedAsStranger(23_000), Checker.DURABILITY);
+
+        assertThat(outcome.history().lives).noneMatch(life -> life.hasReportedLoss);
+    }
+
     /** A known limit of disks. */
     @Test
     void oneLostDirectoryCostsTheQuorumUntilAVoterThatNeverJoinedIsReplaced() {

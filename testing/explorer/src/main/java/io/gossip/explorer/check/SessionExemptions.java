@@ -129,7 +129,7 @@ final class SessionExemptions {
                 ? Reason.NOBODY_STAYED
                 : Reason.HEIR_UNREACHABLE.when(heirs.stream().noneMatch(heir -> {
                     boolean isKnown = leaver.meeting(heir) <= leaver.leaving;
-                    return ((isKnown || joins.canFind(leaver, heir, leaver.ended))
+                    return ((isKnown || joins.canFind(leaver, heir, leaver.nodeEnded()))
                                     && faults.canTransfer(leaver, heir, leaver.leaving, leaver.ended))
                             || (isKnown
                                     && faults.canTransfer(

@@ -51,6 +51,9 @@ public final class Life {
     /** Whether its application closed the node before its verticles stopped. */
     public boolean closesNodeFirst;
 
+    /** When that close was complete. */
+    public double nodeClosed = History.NEVER;
+
     /** Whether it ended without a close, but after the hook of {@code exit-handover} had finished. */
     public boolean hasDrained;
 
@@ -120,6 +123,11 @@ public final class Life {
         leaving = Math.min(leaving, now);
         ended = now;
         ending = how;
+    }
+
+    /** {@return when it left the cluster} Its process can outlive its node. */
+    public double nodeEnded() {
+        return Math.min(nodeClosed, ended);
     }
 
     /** {@return whether it was ready, and not leaving, for the whole interval} */

@@ -63,7 +63,6 @@ final class Application {
 
     private int pending;
     private boolean wasLeader;
-    private boolean isNodeClosed;
     private boolean stopsSlowly;
     private Supplier<Future<?>> lastWork = Future::succeededFuture;
 
@@ -125,11 +124,11 @@ final class Application {
     Future<Void> closeNode() {
         life.closesNodeFirst = true;
         return member.call(vertx -> Objects.requireNonNull(member.node()).close())
-                .onComplete(closed -> isNodeClosed = true);
+                .onComplete(closed -> life.nodeClosed = clock.getAsDouble());
     }
 
     boolean isNodeClosed() {
-        return isNodeClosed;
+        return life.nodeClosed != History.NEVER;
     }
 
     /** Deploys the keyed consumer and the singleton. The member must be ready. */

@@ -513,6 +513,23 @@ class CheckerTest extends ForgedHistory {
         assertPasses(Checker.AVAILABILITY);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"AVAILABILITY", "QUORUM"})
+    void aSeedNodeIntroducesAnHeirOnlyUntilTheNodeIsClosed(Checker checker) {
+        history.plainSeed = new Life(4, "seed", "address 4", 0);
+        first.voters.put(40_000.0, voters(one));
+        one.met.clear();
+        end(one, 76, Ending.STOPPED);
+        one.leaving = 50_000;
+        one.hasReportedLoss = true;
+        disturb(Action.ISOLATE, 4, 0, 45.5, 30);
+        one.nodeClosed = 75_600;
+        assertFails(checker);
+
+        one.nodeClosed = 75_400;
+        assertExcused(checker, Reason.HEIR_UNREACHABLE);
+    }
+
     @Test
     void aSlightLossOfPacketsHidesNoHeir() {
         end(one, 60, Ending.STOPPED);
