@@ -28,6 +28,8 @@ public final class Exemptions {
         UNKNOWN_WRITER,
         /** A fault or a crash hit the link between this member and one that it needed. */
         CUT_OFF,
+        /** A member pulls from one peer at a time. Since its link to the writer was broken, that to a third member has been slow. */
+        BEHIND_SLOW_PULL,
         /** Two members had only just met, if at all, because no seed node could introduce them. */
         STRANGERS,
         /** A member cannot get data from a seed node that a fault hides or that goes away, and its settings let it go on. */

@@ -65,12 +65,7 @@ final class Faults {
 
     /** {@return whether a link could carry a handover throughout an interval} One that is only a little slow or lossy can. */
     boolean canTransfer(Life one, Life other, double from, double to) {
-        return !isBroken(
-                one,
-                other,
-                from,
-                to,
-                fault -> hitsData(fault) && (!SLOWING.contains(fault.step().action()) || hides(fault.step())));
+        return !isBroken(one, other, from, to, fault -> hitsData(fault) && (!slows(fault) || hides(fault.step())));
     }
 
     /** {@return whether one of some faults, or its aftermath, was on a link at some time in an interval} */
@@ -171,7 +166,7 @@ final class Faults {
     double slowSince(Life life, double time) {
         return history.lives.stream()
                 .flatMap(other -> on(life, other).stream())
-                .filter(fault -> SLOWING.contains(fault.step().action()) && repaired(fault) >= time)
+                .filter(fault -> slows(fault) && repaired(fault) >= time)
                 .mapToDouble(Disturbance::from)
                 .reduce(time, Math::min);
     }
@@ -212,6 +207,10 @@ final class Faults {
     /** {@return whether a fault affects gossip or the peer port} */
     static boolean hitsData(Disturbance fault) {
         return !fault.isBusConnection && !ONLY_ON_THE_BUS.contains(fault.step().action());
+    }
+
+    static boolean slows(Disturbance fault) {
+        return SLOWING.contains(fault.step().action());
     }
 
     /** {@return whether a fault can hold up a call on the peer port for seconds, while other packets still pass} */

@@ -38,12 +38,29 @@ final class SessionExemptions {
             return Reason.STRANGERS;
         }
         if (faults.areConnected(write.life, other, write.invoked, write.returned)) {
-            return null;
+            return Reason.BEHIND_SLOW_PULL.when(
+                    write.lagging.contains(other) && mayAwaitSlowPull(other, write.life, write.invoked));
         }
         return write.lagging.contains(other)
                 ? Reason.CUT_OFF
                 : Reason.REMOVED_BEFORE_FALLBACK.when(
                         write.kind == Operation.Kind.SESSION_REMOVE && write.newFallbackReaders.contains(other));
+    }
+
+    /**
+     * {@return whether one fault has slowed a member's link to a third one, from when its link to a writer was still broken until a time}
+     * After a new connection, writes wait for the member only once it has pulled from their writer.
+     */
+    private boolean mayAwaitSlowPull(Life life, Life writer, double time) {
+        return history.dataLives().stream()
+                .filter(third -> !third.equals(writer) && third.runsWithin(time, time))
+                .anyMatch(third -> faults.isBroken(
+                        life,
+                        third,
+                        time,
+                        time,
+                        fault -> Faults.slows(fault)
+                                && !faults.areConnected(life, writer, Math.max(fault.from(), third.started), time)));
     }
 
     /** {@return why a read may be stale} Its member must have missed that very write. */

@@ -108,6 +108,28 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void aMemberKeepsLaggingOnlyWhileALinkToAThirdStaysSlow() {
+        Operation write = succeed(one, 50, SESSION_PUT, "value", null);
+        write.missedBy.add(two);
+        write.lagging.add(two);
+        disturb(Action.STALL_NODE, 1, 0, 30, 15);
+        disturb(Action.THROTTLE, 3, 60_000, 40, 3); // is repaired before the write
+        disturb(Action.THROTTLE, 3, 60_000, 48, 20); // begins after the stall is repaired
+        disturb(Action.PAUSE, 3, 0, 40, 20);
+        assertFails(Checker.READ_YOUR_WRITES);
+
+        disturb(Action.THROTTLE, 3, 60_000, 46, 20);
+        assertExcused(Checker.READ_YOUR_WRITES, Reason.BEHIND_SLOW_PULL);
+
+        write.lagging.clear();
+        assertFails(Checker.READ_YOUR_WRITES);
+
+        write.lagging.add(two);
+        end(three, 49, Ending.STOPPED);
+        assertFails(Checker.READ_YOUR_WRITES);
+    }
+
+    @Test
     void aWriteSkipsANewMemberOnlyIfNoSeedNodeCouldIntroduceIt() {
         Life newcomer = startAlone(4, 49);
         succeed(one, 50, SESSION_PUT, "value", null).missedBy.add(newcomer);
