@@ -50,6 +50,42 @@ class LateKeysTest {
         assertThat(passes(scenario, Checker.LINEARIZABILITY).history().groups).hasSize(1);
     }
 
+    /** The first transfer has no reset, and brings the capabilities and the group last, after more than 3 s. */
+    @Test
+    void newMembersBootstrapNoRivalWhileDigestsShowKeysThatTheyLack() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setMaxDatagramBytes(1_232);
+            fleet.start(3, 0);
+            assertThat(fleet.increment(fleet.data.get(0))).isOne();
+            for (Member voter : fleet.data) {
+                queueBehindOtherKeys(fleet, voter, 700, ReservedKeys.GROUP, ReservedKeys.CAN);
+            }
+            List<Host> voters = fleet.data.stream().map(Member::host).toList();
+            Fault partition = fleet.simulation.network().partition(voters);
+            fleet.start(2, 0);
+            voters.forEach(voter -> fleet.simulation.network().delay(voter, Duration.ofMillis(100)));
+
+            partition.end();
+            fleet.simulation.sleep(Duration.ofSeconds(30));
+
+            assertThat(fleet.increment(fleet.data.get(4))).isEqualTo(2);
+        });
+    }
+
+    private static void queueBehindOtherKeys(Fleet fleet, Member member, int others, String... keys) {
+        fleet.at(
+                member,
+                vertx -> requireNonNull(member.node()).withState(access -> {
+                    new Random(1).longs(others).forEach(number -> access.set("key" + number, "value"));
+                    for (String key : keys) {
+                        Optional<String> value = access.get(key);
+                        access.setReserved(key, Optional.of(""));
+                        access.setReserved(key, value);
+                    }
+                    return true;
+                }));
+    }
+
     /** After 12 minutes, the tombstone is gone, so the transfer begins with a reset. */
     @ParameterizedTest
     @CsvSource({"0", "12"})
@@ -92,17 +128,7 @@ class LateKeysTest {
             fleet.start(1, 0);
             Member first = fleet.data.get(0);
             GossipNode node = requireNonNull(first.node());
-            fleet.at(
-                    first,
-                    vertx -> node.withState(access -> {
-                        new Random(1).longs(10_000).forEach(number -> access.set("key" + number, "value"));
-                        for (String key : List.of(EventBusReservedKeys.NODE, ReservedKeys.CAN)) {
-                            Optional<String> value = access.get(key);
-                            access.setReserved(key, Optional.of(""));
-                            access.setReserved(key, value);
-                        }
-                        return true;
-                    }));
+            queueBehindOtherKeys(fleet, first, 10_000, EventBusReservedKeys.NODE, ReservedKeys.CAN);
             fleet.simulation.network().delay(first.host(), Duration.ofMillis(100));
 
             fleet.start(1, 0);

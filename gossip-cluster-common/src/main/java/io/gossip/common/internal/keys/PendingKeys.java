@@ -44,8 +44,7 @@ public final class PendingKeys {
             return false;
         }
         Capabilities capabilities = member.announced(Capabilities.KEY);
-        // Any other first transfer may be that of a plain node, which must not delay a bootstrap for long.
-        boolean isBehind = member.copy().isRefilling() || member.copy() == Copy.UNANSWERED;
+        boolean isBehind = member.copy().lacksFirstKeys() || member.copy().isRefilling();
         // Every release that has RESUME shows its group by a capability, so its other keys do not matter.
         boolean areExpected = capabilities.contains(RaftGroupMembershipAnnouncement.CAPABILITY)
                 || (isBehind && !capabilities.contains(Member.RESUME));

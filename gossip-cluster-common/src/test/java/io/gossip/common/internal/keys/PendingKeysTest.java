@@ -30,7 +30,8 @@ class PendingKeysTest {
             live,    can=resume,                 WHOLE,       0
             live,    can=resume,                 REFILLING,   0
             live,    zone=a,                     UNANSWERED, 30
-            live,    zone=a,                     FILLING,     3
+            live,    zone=a,                     FILLING,    30
+            live,    can=resume,                 FILLING,     0
             live,    zone=a,            FILLING_AFTER_RESET, 30
             live,    can=push,                   REFILLING,  30
             live,    can=raft-v2,                WHOLE,      30
