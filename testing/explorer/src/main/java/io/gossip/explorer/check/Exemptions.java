@@ -28,7 +28,7 @@ public final class Exemptions {
         UNKNOWN_WRITER,
         /** A fault or a crash hit the link between this member and one that it needed. */
         CUT_OFF,
-        /** A member pulls from one peer at a time. Since its link to the writer was broken, that to a third member has been slow. */
+        /** A member pulls from one peer at a time. Its link to the writer has just been repaired, and that to a third member is slow. */
         BEHIND_SLOW_PULL,
         /** Two members had only just met, if at all, because no seed node could introduce them. */
         STRANGERS,

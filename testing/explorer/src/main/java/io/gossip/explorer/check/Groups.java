@@ -192,7 +192,7 @@ final class Groups {
                 .anyMatch(heir -> runs.test(heir)
                         && (leaver.meeting(heir) <= leaver.leaving
                                 || (joins.canFind(leaver, heir, leaver.nodeEnded())
-                                        && faults.canTransfer(leaver, heir, leaver.leaving, leaver.ended)))
+                                        && faults.canTransfer(leaver, heir, leaver.leaving, leaver.nodeEnded())))
                         && faults.canTransfer(leaver, heir, from, to)
                         && reaches(heir, voters, runs, from, to));
     }

@@ -49,9 +49,13 @@ final class SessionExemptions {
 
     /**
      * {@return whether one fault has slowed a member's link to a third one, from when its link to a writer was still broken until a time}
-     * After a new connection, writes wait for the member only once it has pulled from their writer.
+     * After a new connection, writes wait for the member only once it has pulled from their writer. It must have done so
+     * {@link Checker#SETTLE_MILLIS} after that link was repaired.
      */
     private boolean mayAwaitSlowPull(Life life, Life writer, double time) {
+        if (faults.areConnected(life, writer, time - SETTLE_MILLIS, time)) {
+            return false;
+        }
         return history.dataLives().stream()
                 .filter(third -> !third.equals(writer) && third.runsWithin(time, time))
                 .anyMatch(third -> faults.isBroken(
@@ -147,13 +151,13 @@ final class SessionExemptions {
                 : Reason.HEIR_UNREACHABLE.when(heirs.stream().noneMatch(heir -> {
                     boolean isKnown = leaver.meeting(heir) <= leaver.leaving;
                     return ((isKnown || joins.canFind(leaver, heir, leaver.nodeEnded()))
-                                    && faults.canTransfer(leaver, heir, leaver.leaving, leaver.ended))
+                                    && faults.canTransfer(leaver, heir, leaver.leaving, leaver.nodeEnded()))
                             || (isKnown
                                     && faults.canTransfer(
                                             leaver,
                                             heir,
                                             limit - Faults.RECONNECT_MILLIS,
-                                            Math.max(limit, leaver.ended)));
+                                            Math.max(limit, leaver.nodeEnded())));
                 }));
     }
 

@@ -130,6 +130,21 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void aSlowLinkToAThirdExcusesLaggingOnlyUntilTheClusterMustHaveSettled() {
+        disturb(Action.STALL_NODE, 1, 0, 30, 15); // is repaired at 47 s
+        disturb(Action.THROTTLE, 3, 60_000, 46, 100);
+        Operation early = succeed(one, 76, SESSION_PUT, "early", null);
+        early.missedBy.add(two);
+        early.lagging.add(two);
+        assertExcused(Checker.READ_YOUR_WRITES, Reason.BEHIND_SLOW_PULL);
+
+        Operation late = succeed(one, 78, SESSION_PUT, "late", null);
+        late.missedBy.add(two);
+        late.lagging.add(two);
+        assertFails(Checker.READ_YOUR_WRITES);
+    }
+
+    @Test
     void aWriteSkipsANewMemberOnlyIfNoSeedNodeCouldIntroduceIt() {
         Life newcomer = startAlone(4, 49);
         succeed(one, 50, SESSION_PUT, "value", null).missedBy.add(newcomer);
@@ -550,6 +565,18 @@ class CheckerTest extends ForgedHistory {
 
         one.nodeClosed = 75_400;
         assertExcused(checker, Reason.HEIR_UNREACHABLE);
+    }
+
+    @Test
+    void aFaultAfterTheCloseOfANodeHidesNoHeir() {
+        end(one, 76, Ending.STOPPED);
+        one.leaving = 50_000;
+        one.hasReportedLoss = true;
+        disturb(Action.ISOLATE, 1, 0, 75.5, 30);
+        assertExcused(Checker.AVAILABILITY, Reason.HEIR_UNREACHABLE);
+
+        one.nodeClosed = 75_400;
+        assertFails(Checker.AVAILABILITY);
     }
 
     @Test
