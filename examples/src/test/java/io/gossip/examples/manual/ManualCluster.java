@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.junit.internal.agent.Agent;
+import io.gossip.junit.internal.agent.ClockHooks;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -19,6 +21,7 @@ import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.client.WebClientOptions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,8 +121,11 @@ public final class ManualCluster {
 
     /** Runs the cluster, and asserts the promises before and after the restarts. */
     public void check(Consumer<ManualCluster> promises) {
+        Agent.install();
         try (Console console = new Console()) {
             Simulation.run(1, simulation -> {
+                // vertx-web looks for an unknown session until the system clock has advanced.
+                ClockHooks.redirect(() -> Instant.EPOCH.plusNanos(simulation.nowNanos()), false);
                 Member outside = simulation.addHost("outside").startVertx();
                 simulation.await(outside.ready());
                 Vertx vertx = Objects.requireNonNull(outside.vertx());

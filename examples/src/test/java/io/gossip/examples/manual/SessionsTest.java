@@ -11,6 +11,7 @@ import io.vertx.ext.auth.User;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.handler.SessionHandler;
+import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,20 @@ class SessionsTest {
                     assertThat(send(cluster, "b", "/").bodyAsString()).isEqualTo("nobody");
                     assertThat(send(cluster, "b", "/login").statusCode()).isEqualTo(302);
                     assertThat(send(cluster, "a", "/").bodyAsString()).isEqualTo("ada");
+                });
+    }
+
+    @Test
+    void aRequestWithAnUnknownIdWaitsBrieflyForItsSession() {
+        ManualCluster.bare(Setup.MANAGER, "a", "b")
+                .deploy(2, app -> app.serve(counting(shared(app.vertx()))))
+                .check(cluster -> {
+                    cookie = "vertx-web.session=" + "0".repeat(32);
+                    long beginNanos = cluster.simulation().nowNanos();
+                    assertThat(send(cluster, "a", "/").bodyAsString()).isEqualTo("visit 1");
+                    assertThat(Duration.ofNanos(cluster.simulation().nowNanos() - beginNanos))
+                            .as("virtual time")
+                            .isBetween(Duration.ofMillis(249), Duration.ofMillis(300));
                 });
     }
 

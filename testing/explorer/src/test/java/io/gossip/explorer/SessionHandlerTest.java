@@ -26,7 +26,8 @@ class SessionHandlerTest {
     private static final String COOKIE = "vertx-web.session";
 
     private static Router routes(Vertx vertx, String map) {
-        SessionHandler sessions = SessionHandler.create(GossipSessionStore.create(vertx, map));
+        SessionHandler sessions =
+                SessionHandler.create(new VirtualRetryStore(vertx, GossipSessionStore.create(vertx, map)));
         Router router = Router.router(vertx);
         router.route().handler(sessions);
         router.route("/form").handler(CSRFHandler.create(vertx, "a secret for the tokens"));
