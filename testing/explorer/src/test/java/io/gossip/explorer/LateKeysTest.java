@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
@@ -20,6 +21,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** After a start or a partition, members are live before the keys that show their group and their cluster manager have arrived. */
 @Tag("slow")
@@ -69,6 +72,65 @@ class LateKeysTest {
             fleet.simulation.sleep(Duration.ofSeconds(30));
 
             assertThat(fleet.increment(fleet.data.get(4))).isEqualTo(2);
+        });
+    }
+
+    /** One new member reaches the voters first, so the others learn of them from a relay whose copies are partial. */
+    @ParameterizedTest
+    @EnumSource
+    void newMembersBootstrapNoRivalAfterARelayHasShownTooLowAVersion(ProtocolVersion version) {
+        Fleet.run(1, fleet -> {
+            fleet.options.setMaxDatagramBytes(1_232).setProtocolVersion(version);
+            fleet.start(3, 0);
+            assertThat(fleet.increment(fleet.data.get(0))).isOne();
+            for (Member voter : fleet.data) {
+                queueBehindOtherKeys(fleet, voter, 700, ReservedKeys.GROUP, ReservedKeys.CAN);
+            }
+            List<Host> voters = fleet.data.stream().map(Member::host).toList();
+            Fault partition = fleet.simulation.network().partition(voters);
+            fleet.start(3, 0);
+            List<Fault> cuts = new ArrayList<>();
+            for (Host voter : voters) {
+                fleet.simulation.network().delay(voter, Duration.ofMillis(100));
+                for (Member late : fleet.data.subList(4, 6)) {
+                    cuts.add(fleet.simulation.network().cut(voter, late.host()));
+                    cuts.add(fleet.simulation.network().cut(late.host(), voter));
+                }
+            }
+
+            partition.end();
+            fleet.simulation.sleep(Duration.ofMillis(1_500));
+            cuts.forEach(Fault::end);
+            fleet.simulation.sleep(Duration.ofSeconds(30));
+
+            assertThat(fleet.increment(fleet.data.get(5))).isEqualTo(2);
+        });
+    }
+
+    /** Like a Rust member, the node announces nothing. */
+    @Test
+    void aLongTransferFromAMemberWithoutCapabilitiesFailsNoOperation() {
+        Fleet.run(1, fleet -> {
+            Host host = fleet.newHost("rust");
+            Member rust = host.startNode(new GossipNodeOptions()
+                    .addSeedNode(host.gossipAddress())
+                    .setProtocolVersion(ProtocolVersion.V0)
+                    .setMaxDatagramBytes(1_232));
+            fleet.simulation.await(rust.ready());
+            fleet.at(
+                    rust,
+                    vertx -> requireNonNull(rust.node()).withState(access -> {
+                        List.of(ReservedKeys.CAN, ReservedKeys.PROTOCOL, ReservedKeys.LIFE_LINE)
+                                .forEach(key -> access.setReserved(key, Optional.empty()));
+                        return true;
+                    }));
+            queueBehindOtherKeys(fleet, rust, 10_000);
+            fleet.simulation.network().delay(host, Duration.ofMillis(100));
+            fleet.options.addSeedNode(host.gossipAddress());
+
+            fleet.start(3, 0);
+
+            assertThat(fleet.increment(fleet.data.get(0))).isOne();
         });
     }
 

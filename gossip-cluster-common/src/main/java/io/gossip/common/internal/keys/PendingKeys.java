@@ -44,14 +44,27 @@ public final class PendingKeys {
             return false;
         }
         Capabilities capabilities = member.announced(Capabilities.KEY);
-        boolean isBehind = member.copy().lacksFirstKeys() || member.copy().isRefilling();
         // Every release that has RESUME shows its group by a capability, so its other keys do not matter.
         boolean areExpected = capabilities.contains(RaftGroupMembershipAnnouncement.CAPABILITY)
-                || (isBehind && !capabilities.contains(Member.RESUME));
+                || (isBehind(member) && !capabilities.contains(Member.RESUME));
         if (!areExpected && member.hasCapabilities()) {
             return false;
         }
         long limitMillis = areExpected && member.isLive() ? LONG_WAIT_MILLIS : SHORT_WAIT_MILLIS;
         return nowNanos - member.changedAtNanos() < TimeUnit.MILLISECONDS.toNanos(limitMillis);
+    }
+
+    /** A first transfer counts only while it may be that of a voter, because a Rust member must not delay a bootstrap for long. */
+    private static boolean isBehind(Member member) {
+        Copy copy = member.copy();
+        // A node announces its port once, just after its first capabilities. A voter rewrites those, so they arrive
+        // later.
+        // This also holds for a copy that counts as whole, because a relay that was behind has set its target.
+        boolean lacksCapabilities = !member.hasCapabilities()
+                && (member.announces(ReservedKeys.LIFE_LINE) || member.announces(ReservedKeys.PEER_PORT));
+        return lacksCapabilities
+                || copy.isRefilling()
+                || copy == Copy.UNANSWERED
+                || (copy == Copy.FILLING && !member.hasSentKeys());
     }
 }

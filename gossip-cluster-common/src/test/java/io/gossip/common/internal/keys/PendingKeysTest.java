@@ -30,7 +30,14 @@ class PendingKeysTest {
             live,    can=resume,                 WHOLE,       0
             live,    can=resume,                 REFILLING,   0
             live,    zone=a,                     UNANSWERED, 30
-            live,    zone=a,                     FILLING,    30
+            live,    '',                         FILLING,    30
+            live,    '',                         WHOLE,       3
+            live,    zone=a,                     FILLING,     3
+            live,    protocol=1,                 WHOLE,       3
+            live,    life-line=1,                FILLING,    30
+            live,    life-line=1,                WHOLE,      30
+            live,    peer-port=1,                WHOLE,      30
+            live,    life-line=1 can=push,       FILLING,     0
             live,    can=resume,                 FILLING,     0
             live,    zone=a,            FILLING_AFTER_RESET, 30
             live,    can=push,                   REFILLING,  30
@@ -49,6 +56,7 @@ class PendingKeysTest {
             default -> new ClusterEvent.MemberDead(OTHER);
         };
         List<KeyChange> changes = Stream.of(keys.split(" ", -1))
+                .filter(entry -> !entry.isEmpty())
                 .map(entry -> entry.split("=", -1))
                 .map(entry -> new KeyChange(ReservedKeys.PREFIX + entry[0], entry[1], 1, KeyChange.Kind.SET))
                 .toList();

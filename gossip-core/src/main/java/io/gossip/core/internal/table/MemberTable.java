@@ -268,6 +268,7 @@ public final class MemberTable {
             setReport(member, null);
             return new MemberEvent.SignerRevoked(member);
         }
+        member.hasSentKeys |= !keys.changes().isEmpty();
         List<String> announcements = member.announcements.apply(keys);
         if (keys.reset() && member.copy().isSettled()) {
             announcements = Stream.concat(announcements.stream(), member.announcements.dropOutdated().stream())
