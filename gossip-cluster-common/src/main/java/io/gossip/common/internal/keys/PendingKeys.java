@@ -54,12 +54,15 @@ public final class PendingKeys {
         return nowNanos - member.changedAtNanos() < TimeUnit.MILLISECONDS.toNanos(limitMillis);
     }
 
-    /** A first transfer counts only while it may be that of a voter, because a Rust member must not delay a bootstrap for long. */
+    /**
+     * A node announces its port once, just after its first capabilities. A voter rewrites those, so they arrive after the port, even
+     * if a relay that was behind has made the copy look whole.
+     *
+     * <p>Otherwise a first transfer counts only until its first key, because a Rust member must not delay a bootstrap for long. A node
+     * whose initial and restored keys, which precede its port, are still arriving looks the same. That is a known limit.
+     */
     private static boolean isBehind(Member member) {
         Copy copy = member.copy();
-        // A node announces its port once, just after its first capabilities. A voter rewrites those, so they arrive
-        // later.
-        // This also holds for a copy that counts as whole, because a relay that was behind has set its target.
         boolean lacksCapabilities = !member.hasCapabilities()
                 && (member.announces(ReservedKeys.LIFE_LINE) || member.announces(ReservedKeys.PEER_PORT));
         return lacksCapabilities
