@@ -233,6 +233,28 @@ class LateKeysTest {
         });
     }
 
+    /** It can become ready with what was published before. In the first case, its hello arrives while it is still joining. */
+    @ParameterizedTest
+    @CsvSource({"4000", "5000"})
+    void aJoinerThatConnectsDuringTheFallbackLagsUntilWritesWaitForIt(long blockMillis) {
+        Fleet.run(1, fleet -> {
+            fleet.start(1, 0);
+            Member writer = fleet.data.get(0);
+            Host host = fleet.newHost("data");
+            List<Fault> blocks = List.of(writer.host().block(Port.PEER), host.block(Port.PEER));
+            fleet.simulation.after(Duration.ofMillis(blockMillis), () -> blocks.forEach(Fault::end));
+            fleet.simulation.network().delay(writer.host(), Duration.ofMillis(500));
+            Member joining = fleet.launch(host);
+            fleet.simulation.await(() -> fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
+            fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
+
+            assertThat(fleet.problems(writer)).contains(Kind.LAGGING_MEMBERS);
+
+            fleet.simulation.await(joining.ready());
+            fleet.simulation.await(() -> fleet.problems(writer).isEmpty());
+        });
+    }
+
     /** In the last case, a member connects while a part of its keys is still missing. */
     @ParameterizedTest
     @CsvSource({"2, OLD", "3, SHORT_TOMBSTONES"})

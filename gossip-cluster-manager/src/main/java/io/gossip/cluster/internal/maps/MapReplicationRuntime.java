@@ -227,6 +227,8 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
         replica.status().trackedPeers().forEach(lagging::remove);
         lagging.addAll(replica.status().laggingPeers());
         lagging.removeIf(backfills::isConfirmedBy);
+        // Its hello ends the fallback here, but a reader can still complete its join with what was published before.
+        replica.status().newPeers().stream().filter(fallback::isFormerReader).forEach(lagging::add);
         return lagging;
     }
 

@@ -245,6 +245,11 @@ public final class MapToGossipFallbackCoordinator {
         return readers;
     }
 
+    /** {@return whether a member has needed the fallback, and no longer does} */
+    public boolean isFormerReader(NodeIdentity member) {
+        return formerReaders.contains(member) && !readers.contains(member);
+    }
+
     public boolean isReadyReader(NodeIdentity member) {
         return readyReaders.contains(member);
     }

@@ -87,6 +87,11 @@ public final class PeerSyncStatusView {
         return select(peer -> peer.wasAwaited() || linkIs(peer, ReplicationProtocolHandler::hasReceivedHello));
     }
 
+    /** {@return the connected peers for which no write has waited yet} */
+    public List<NodeIdentity> newPeers() {
+        return select(peer -> !peer.wasAwaited() && linkIs(peer, ReplicationProtocolHandler::hasReceivedHello));
+    }
+
     /** {@return the peers that may lack completed writes of this member, except those that seem to be joining} */
     public List<NodeIdentity> laggingPeers() {
         long now = runningMillis.getAsLong();
