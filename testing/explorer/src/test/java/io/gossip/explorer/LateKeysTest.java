@@ -5,6 +5,7 @@ import static io.gossip.explorer.Expect.passes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.core.engine.ReservedKeys;
@@ -14,6 +15,7 @@ import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
@@ -58,12 +60,7 @@ class LateKeysTest {
     void newMembersBootstrapNoRivalWhileDigestsShowKeysThatTheyLack() {
         Fleet.run(1, fleet -> {
             fleet.options.setMaxDatagramBytes(1_232);
-            fleet.start(3, 0);
-            assertThat(fleet.increment(fleet.data.get(0))).isOne();
-            for (Member voter : fleet.data) {
-                queueBehindOtherKeys(fleet, voter, 700, ReservedKeys.GROUP, ReservedKeys.CAN);
-            }
-            List<Host> voters = fleet.data.stream().map(Member::host).toList();
+            List<Host> voters = startVotersWithLateKeys(fleet);
             Fault partition = fleet.simulation.network().partition(voters);
             fleet.start(2, 0);
             voters.forEach(voter -> fleet.simulation.network().delay(voter, Duration.ofMillis(100)));
@@ -81,12 +78,7 @@ class LateKeysTest {
     void newMembersBootstrapNoRivalAfterARelayHasShownTooLowAVersion(ProtocolVersion version) {
         Fleet.run(1, fleet -> {
             fleet.options.setMaxDatagramBytes(1_232).setProtocolVersion(version);
-            fleet.start(3, 0);
-            assertThat(fleet.increment(fleet.data.get(0))).isOne();
-            for (Member voter : fleet.data) {
-                queueBehindOtherKeys(fleet, voter, 700, ReservedKeys.GROUP, ReservedKeys.CAN);
-            }
-            List<Host> voters = fleet.data.stream().map(Member::host).toList();
+            List<Host> voters = startVotersWithLateKeys(fleet);
             Fault partition = fleet.simulation.network().partition(voters);
             fleet.start(3, 0);
             List<Fault> cuts = new ArrayList<>();
@@ -105,6 +97,16 @@ class LateKeysTest {
 
             assertThat(fleet.increment(fleet.data.get(5))).isEqualTo(2);
         });
+    }
+
+    /** {@return the hosts of a group whose counter is at 1} */
+    private static List<Host> startVotersWithLateKeys(Fleet fleet) {
+        fleet.start(3, 0);
+        assertThat(fleet.increment(fleet.data.get(0))).isOne();
+        for (Member voter : fleet.data) {
+            queueBehindOtherKeys(fleet, voter, 700, ReservedKeys.GROUP, ReservedKeys.CAN);
+        }
+        return fleet.data.stream().map(Member::host).toList();
     }
 
     /** Like a Rust member, the node announces nothing. */
@@ -233,26 +235,64 @@ class LateKeysTest {
         });
     }
 
-    /** It can become ready with what was published before. In the first case, its hello arrives while it is still joining. */
+    /** It can become ready with what was published before. */
     @ParameterizedTest
-    @CsvSource({"4000", "5000"})
-    void aJoinerThatConnectsDuringTheFallbackLagsUntilWritesWaitForIt(long blockMillis) {
+    @CsvSource({"4000, false", "5000, true"})
+    void aJoinerThatConnectsDuringTheFallbackLagsUntilWritesWaitForIt(long blockMillis, boolean isReadyAtItsHello) {
         Fleet.run(1, fleet -> {
-            fleet.start(1, 0);
+            Member joining = joinUntilTheFallbackEnds(fleet, blockMillis);
             Member writer = fleet.data.get(0);
-            Host host = fleet.newHost("data");
-            List<Fault> blocks = List.of(writer.host().block(Port.PEER), host.block(Port.PEER));
-            fleet.simulation.after(Duration.ofMillis(blockMillis), () -> blocks.forEach(Fault::end));
-            fleet.simulation.network().delay(writer.host(), Duration.ofMillis(500));
-            Member joining = fleet.launch(host);
-            fleet.simulation.await(() -> fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
-            fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
 
+            assertThat(joining.ready().isComplete()).isEqualTo(isReadyAtItsHello);
             assertThat(fleet.problems(writer)).contains(Kind.LAGGING_MEMBERS);
 
             fleet.simulation.await(joining.ready());
             fleet.simulation.await(() -> fleet.problems(writer).isEmpty());
         });
+    }
+
+    /** The key that shows the end of its join is queued behind others, so the writer still takes it for joining. */
+    @Test
+    void aJoinerThatNeedsTheFallbackAgainLagsUntilItHasTheMissedWrite() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setMaxDatagramBytes(1_232);
+            Member joining = joinUntilTheFallbackEnds(fleet, 4_000);
+            Member writer = fleet.data.get(0);
+            GossipNode node = requireNonNull(joining.node());
+            fleet.simulation.await(node.withState(access -> {
+                new Random(1).longs(10_000).forEach(number -> access.set("key" + number, "value"));
+                return true;
+            }));
+            writer.host().block(Port.PEER);
+            joining.host().block(Port.PEER);
+            fleet.put(writer, Fleet.SESSIONS, "missed");
+            fleet.simulation.network().connections(joining.host()).stream()
+                    .filter(connection -> connection.leadsTo(Port.PEER))
+                    .forEach(Connection::reset);
+            fleet.simulation.await(joining.ready());
+            assertThat(fleet.size(joining, Fleet.SESSIONS)).isZero();
+
+            fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.LAGGING_MEMBERS));
+
+            assertThat(fleet.size(joining, Fleet.SESSIONS)).isOne();
+            assertThat(NodeInternals.of(requireNonNull(writer.node())).members().others(true))
+                    .singleElement()
+                    .matches(member -> !ServingMembers.isReady(member), "seems to be joining");
+        });
+    }
+
+    /** {@return a second member, whose peer port was blocked at first} */
+    private static Member joinUntilTheFallbackEnds(Fleet fleet, long blockMillis) {
+        fleet.start(1, 0);
+        Member writer = fleet.data.get(0);
+        Host host = fleet.newHost("data");
+        List<Fault> blocks = List.of(writer.host().block(Port.PEER), host.block(Port.PEER));
+        fleet.simulation.after(Duration.ofMillis(blockMillis), () -> blocks.forEach(Fault::end));
+        fleet.simulation.network().delay(writer.host(), Duration.ofMillis(500));
+        Member joining = fleet.launch(host);
+        fleet.simulation.await(() -> fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
+        fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
+        return joining;
     }
 
     /** In the last case, a member connects while a part of its keys is still missing. */

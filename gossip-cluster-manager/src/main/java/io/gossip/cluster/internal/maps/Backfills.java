@@ -12,7 +12,8 @@ import java.util.Set;
 
 /**
  * Tracks which readers of the gossip fallback have acknowledged this member's share of the older entries. A member that has lost
- * its connection still lags until then. One that is joining needs no receipt, because its join waits for the entries.
+ * its connection still lags until then. One that is joining needs no receipt, because its join waits for the entries, unless it was a
+ * reader before: then it can have completed its join with what was published at that time.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -34,7 +35,7 @@ final class Backfills {
         receipts.keySet().retainAll(fallback.readers());
         receipts.values().removeIf(receipt -> receipt.succeeded() && !receipt.result());
         for (NodeIdentity reader : fallback.readers()) {
-            if (!fallback.isReadyReader(reader)) {
+            if (!fallback.isReadyReader(reader) && !fallback.isFormerReader(reader)) {
                 receipts.put(reader, Future.succeededFuture(true));
             } else if (!fallback.isBackfilling() && !receipts.containsKey(reader)) {
                 receipts.put(

@@ -226,9 +226,9 @@ public final class MapReplicationRuntime implements MapReplicatorEnvironment {
                 .forEach(member -> lagging.remove(member.identity()));
         replica.status().trackedPeers().forEach(lagging::remove);
         lagging.addAll(replica.status().laggingPeers());
-        lagging.removeIf(backfills::isConfirmedBy);
         // Its hello ends the fallback here, but a reader can still complete its join with what was published before.
         replica.status().newPeers().stream().filter(fallback::isFormerReader).forEach(lagging::add);
+        lagging.removeIf(backfills::isConfirmedBy);
         return lagging;
     }
 

@@ -245,9 +245,9 @@ public final class MapToGossipFallbackCoordinator {
         return readers;
     }
 
-    /** {@return whether a member has needed the fallback, and no longer does} */
+    /** {@return whether a member has stopped being a reader at some time} It may be one again. */
     public boolean isFormerReader(NodeIdentity member) {
-        return formerReaders.contains(member) && !readers.contains(member);
+        return formerReaders.contains(member);
     }
 
     public boolean isReadyReader(NodeIdentity member) {
