@@ -5,6 +5,7 @@ import static io.gossip.explorer.Expect.passes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
@@ -271,6 +272,7 @@ class LateKeysTest {
                     .forEach(Connection::reset);
             fleet.simulation.await(joining.ready());
             assertThat(fleet.size(joining, Fleet.SESSIONS)).isZero();
+            assertThat(fleet.problems(writer)).contains(Kind.LAGGING_MEMBERS);
 
             fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.LAGGING_MEMBERS));
 
@@ -278,6 +280,30 @@ class LateKeysTest {
             assertThat(NodeInternals.of(requireNonNull(writer.node())).members().others(true))
                     .singleElement()
                     .matches(member -> !ServingMembers.isReady(member), "seems to be joining");
+        });
+    }
+
+    /** The writer cannot tell it from one that has joined over TCP, and whose later keys are queued. */
+    @Test
+    void aJoinerThatNeedsTheFallbackLagsUntilItHasTheEntries() {
+        Fleet.run(1, fleet -> {
+            fleet.start(1, 0);
+            Member writer = fleet.data.get(0);
+            fleet.put(writer, Fleet.SESSIONS, "older");
+            Host host = fleet.newHost("data");
+            writer.host().block(Port.PEER);
+            host.block(Port.PEER);
+            fleet.simulation.network().delay(writer.host(), Duration.ofMillis(500));
+            Member joining = fleet.launch(host);
+            fleet.simulation.await(() -> fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
+
+            fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.LAGGING_MEMBERS));
+
+            assertThat(NodeInternals.of(requireNonNull(joining.node()))
+                            .members()
+                            .others(true))
+                    .singleElement()
+                    .matches(member -> member.announces(ReplicationGossipKeys.PUBLISHED_KEY), "has published");
         });
     }
 

@@ -12,8 +12,7 @@ import java.util.Set;
 
 /**
  * Tracks which readers of the gossip fallback have acknowledged this member's share of the older entries. A member that has lost
- * its connection still lags until then. One that is joining needs no receipt, because its join waits for the entries, unless it was a
- * reader before: then it can have completed its join with what was published at that time.
+ * its connection still lags until then. So does one that seems to be joining, because the key that shows the end of its join can be late.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -35,9 +34,7 @@ final class Backfills {
         receipts.keySet().retainAll(fallback.readers());
         receipts.values().removeIf(receipt -> receipt.succeeded() && !receipt.result());
         for (NodeIdentity reader : fallback.readers()) {
-            if (!fallback.isReadyReader(reader) && !fallback.isFormerReader(reader)) {
-                receipts.put(reader, Future.succeededFuture(true));
-            } else if (!fallback.isBackfilling() && !receipts.containsKey(reader)) {
+            if (!fallback.isBackfilling() && !receipts.containsKey(reader)) {
                 receipts.put(
                         reader,
                         node.awaitKnown(version, Set.of(reader), RECEIPT_TIMEOUT)

@@ -250,10 +250,6 @@ public final class MapToGossipFallbackCoordinator {
         return formerReaders.contains(member);
     }
 
-    public boolean isReadyReader(NodeIdentity member) {
-        return readyReaders.contains(member);
-    }
-
     /** {@return the readers that a write waits for} A joining one counts once it has been offered all entries. */
     public Set<NodeIdentity> awaitedReaders() {
         return readers.stream()
