@@ -5,11 +5,13 @@ import static io.gossip.explorer.Expect.passes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
@@ -141,7 +143,7 @@ class LateKeysTest {
         fleet.at(
                 member,
                 vertx -> requireNonNull(member.node()).withState(access -> {
-                    new Random(1).longs(others).forEach(number -> access.set("key" + number, "value"));
+                    fill(access, others);
                     for (String key : keys) {
                         Optional<String> value = access.get(key);
                         access.setReserved(key, Optional.of(""));
@@ -149,6 +151,10 @@ class LateKeysTest {
                     }
                     return true;
                 }));
+    }
+
+    private static void fill(ClusterAccess access, int keys) {
+        new Random(1).longs(keys).forEach(number -> access.set("key" + number, "value"));
     }
 
     /** After 12 minutes, the tombstone is gone, so the transfer begins with a reset. */
@@ -163,7 +169,7 @@ class LateKeysTest {
             fleet.at(
                     plain,
                     vertx -> requireNonNull(plain.node()).withState(access -> {
-                        new Random(1).longs(10_000).forEach(number -> access.set("key" + number, "value"));
+                        fill(access, 10_000);
                         access.set("gone", "value");
                         access.delete("gone");
                         return true;
@@ -261,7 +267,7 @@ class LateKeysTest {
             Member writer = fleet.data.get(0);
             GossipNode node = requireNonNull(joining.node());
             fleet.simulation.await(node.withState(access -> {
-                new Random(1).longs(10_000).forEach(number -> access.set("key" + number, "value"));
+                fill(access, 10_000);
                 return true;
             }));
             writer.host().block(Port.PEER);
@@ -290,34 +296,34 @@ class LateKeysTest {
             fleet.start(1, 0);
             Member writer = fleet.data.get(0);
             fleet.put(writer, Fleet.SESSIONS, "older");
-            Host host = fleet.newHost("data");
-            writer.host().block(Port.PEER);
-            host.block(Port.PEER);
-            fleet.simulation.network().delay(writer.host(), Duration.ofMillis(500));
-            Member joining = fleet.launch(host);
-            fleet.simulation.await(() -> fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
+            Member joining = joinUntilTheFallbackBegins(fleet, Duration.ofDays(1));
 
             fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.LAGGING_MEMBERS));
 
-            assertThat(NodeInternals.of(requireNonNull(joining.node()))
-                            .members()
-                            .others(true))
-                    .singleElement()
-                    .matches(member -> member.announces(ReplicationGossipKeys.PUBLISHED_KEY), "has published");
+            NodeIdentity owner = requireNonNull(writer.node()).self();
+            List<KeyMutation> entries = fleet.simulation.await(
+                    requireNonNull(joining.node()).withState(access -> access.keys(owner, ReservedKeys.MAPS)));
+            assertThat(entries).singleElement().matches(entry -> entry.key().endsWith("older"));
         });
     }
 
     /** {@return a second member, whose peer port was blocked at first} */
     private static Member joinUntilTheFallbackEnds(Fleet fleet, long blockMillis) {
         fleet.start(1, 0);
+        Member joining = joinUntilTheFallbackBegins(fleet, Duration.ofMillis(blockMillis));
+        fleet.simulation.await(() -> !fleet.problems(fleet.data.get(0)).contains(Kind.GOSSIP_FALLBACK));
+        return joining;
+    }
+
+    /** {@return a second member} The peer ports of both are blocked for a time. */
+    private static Member joinUntilTheFallbackBegins(Fleet fleet, Duration block) {
         Member writer = fleet.data.get(0);
         Host host = fleet.newHost("data");
         List<Fault> blocks = List.of(writer.host().block(Port.PEER), host.block(Port.PEER));
-        fleet.simulation.after(Duration.ofMillis(blockMillis), () -> blocks.forEach(Fault::end));
+        fleet.simulation.after(block, () -> blocks.forEach(Fault::end));
         fleet.simulation.network().delay(writer.host(), Duration.ofMillis(500));
         Member joining = fleet.launch(host);
         fleet.simulation.await(() -> fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
-        fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
         return joining;
     }
 
