@@ -289,6 +289,7 @@ final class DigestMembershipUpdater {
         }
         if (!ordinary) {
             TrackedMember member = members.index.at(slot);
+            boolean isAtSource = members.sender.isAt(slot, context.address());
             member.markHeard();
             mayBeStale |= !isDirect && isAboutToBeFirstLive(member);
             mayBeStale = mayBeStale && !mayBeJoiningSender(member, context);
@@ -300,12 +301,12 @@ final class DigestMembershipUpdater {
             if (member.isLeaving()) {
                 expireLeave(member, isDirect, context.nowNanos());
             } else {
-                members.revivalProbes.heartbeatRose(member, mayBeStale, context.nowNanos());
+                members.revivalProbes.heartbeatRose(member, mayBeStale, isAtSource, context.nowNanos());
             }
             if (member.isGone() && (isOld(member.goneSinceNanos(), context.nowNanos()) || isSender(member, context))) {
                 members.processReturned(member, context.listenedNanos(), context.nowNanos());
             }
-            if (members.sender.isAt(slot, context.address())) {
+            if (isAtSource) {
                 members.directHeartbeatRose(member);
             }
             members.tryBecomeLive(member, context.listenedNanos(), context.nowNanos());

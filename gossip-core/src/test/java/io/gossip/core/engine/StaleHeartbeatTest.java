@@ -75,6 +75,24 @@ class StaleHeartbeatTest {
         assertThat(node.live()).contains("successor");
     }
 
+    /** The digests look like those of a successor that relays the member's last heartbeats. */
+    @Test
+    void anOlderMemberWhoseClockWasSetBackIsLiveAtTheTenthIncreaseFromItsAddress() {
+        NodeIdentity predecessor = place.identity("predecessor", 6);
+        cluster.run(Duration.ofSeconds(3));
+        int heartbeat = 500;
+        while (heartbeat < 505) {
+            seed.syn(node, entry(other, heartbeat++), entry(predecessor, 70));
+        }
+
+        for (int increase = 1; increase <= 10; increase++) {
+            assertThat(node.live()).doesNotContain("other");
+            place.syn(node, entry(other, heartbeat++), entry(predecessor, 70));
+        }
+
+        assertThat(node.live()).contains("other").doesNotContain("predecessor");
+    }
+
     @Test
     void aYoungMemberThatSendsFromAnotherAddressIsLiveAtOnce() {
         VirtualCluster.Node sealed =

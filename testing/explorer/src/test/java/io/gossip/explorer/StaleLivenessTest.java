@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.history.History;
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that has missed the end of another one, in a pause or behind a partition, does not take it for live. */
@@ -198,6 +200,37 @@ class StaleLivenessTest {
 
             assertThat(live(simulation, joiner)).doesNotContain(identity).hasSize(4);
         });
+    }
+
+    /** Its heartbeats look like the last ones of an earlier run, because its predecessor has the greater generation. */
+    @ParameterizedTest
+    @EnumSource
+    void aMemberWhoseClockWasSetBackIsLiveAsSoonAsTheOthersAfterAPartition(ProtocolChoice protocol) {
+        Simulation.run(1, simulation -> {
+            Host seed = simulation.addHost("seed");
+            Host skewed = simulation.addHost("skewed");
+            GossipNodeOptions options = seededBy(seed).setProtocolVersion(protocol);
+            NodeIdentity ordinary = node(started(simulation, seed, options)).self();
+            Member observer = started(simulation, simulation.addHost("observer"), options);
+            Fault jump = skewed.jumpClock(ofSeconds(3_600));
+            simulation.await(started(simulation, skewed, options).stop());
+            jump.end();
+            NodeIdentity setBack = node(started(simulation, skewed, options)).self();
+            Fault partition = simulation.network().partition(List.of(observer.host()));
+            simulation.sleep(ofSeconds(30));
+            assertThat(live(simulation, observer)).hasSize(1);
+
+            partition.end();
+            simulation.sleep(ofSeconds(2));
+
+            assertThat(live(simulation, observer)).containsOnly(node(observer).self(), ordinary, setBack);
+        });
+    }
+
+    private static Member started(Simulation simulation, Host host, GossipNodeOptions options) {
+        Member member = host.startNode(options);
+        simulation.sleep(ofSeconds(15));
+        return member;
     }
 
     private static GossipNodeOptions seededBy(Host seed) {

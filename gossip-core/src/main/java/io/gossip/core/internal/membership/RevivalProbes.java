@@ -13,17 +13,21 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The member stays dead until it sends a heartbeat itself. Relayed ones suffice once they have kept rising for some rounds, because
  * the two members may be unable to reach each other.
+ *
+ * <p>A member whose clock was set back lists a predecessor with a greater generation, so its own heartbeats
+ * {@linkplain DigestSenderIdentifier count as relayed}. But only the owner raises a heartbeat in the response to each probe, so many
+ * increases from the member's own address suffice at once.
  */
 public final class RevivalProbes {
     private static final int ROUNDS_OF_RISES = 3;
     /** Hundreds of peers hold many different last heartbeats, and a new member can meet a few in ascending order. */
-    private static final int RISES_AGAINST_LEAVE = 10;
+    private static final int MANY_RISES = 10;
 
     /** When more members return at once, the others are believed, so that a large cluster heals without a storm of probes. */
     private static final int MAX_PER_ROUND = 16;
 
-    /** A series of relayed increases, and the unsigned heartbeat after the last one. */
-    record Doubt(long firstNanos, long lastNanos, int rises, long heartbeat) {}
+    /** A series of relayed increases, how many of them came from the member's address, and the unsigned heartbeat after the last one. */
+    record Doubt(long firstNanos, long lastNanos, int rises, int risesAtSource, long heartbeat) {}
 
     private final MemberLifecycleRegistry members;
     private final List<GossipAddress> due = new ArrayList<>();
@@ -42,16 +46,20 @@ public final class RevivalProbes {
         return members.trust.liveCount() < MAX_PER_ROUND;
     }
 
-    /** Records an increase of a heartbeat. {@code mayBeStale} says that it was relayed, and that the member may have ended. */
-    public void heartbeatRose(TrackedMember member, boolean mayBeStale, long nowNanos) {
+    /**
+     * Records an increase of a heartbeat. {@code mayBeStale} says that it was relayed, and that the member may have ended.
+     * {@code isAtSource} says that it came from the member's address.
+     */
+    public void heartbeatRose(TrackedMember member, boolean mayBeStale, boolean isAtSource, long nowNanos) {
         Doubt former = member.doubt;
         member.doubt = null;
         if (!mayBeStale || !canProbe(member)) {
             return;
         }
         long spanNanos = ROUNDS_OF_RISES * members.config().gossipInterval().toNanos();
-        Doubt doubt = extend(former, member, nowNanos);
-        boolean keepsRising = doubt.rises() > ROUNDS_OF_RISES && nowNanos - doubt.firstNanos() >= spanNanos;
+        Doubt doubt = extend(former, member, isAtSource, nowNanos);
+        boolean keepsRising = (doubt.rises() > ROUNDS_OF_RISES && nowNanos - doubt.firstNanos() >= spanNanos)
+                || doubt.risesAtSource() >= MANY_RISES;
         boolean mayProbe = probesInRound < MAX_PER_ROUND;
         if (!keepsRising && (mayProbe || former != null)) {
             member.doubt = doubt;
@@ -71,8 +79,8 @@ public final class RevivalProbes {
         if (!isDirect && former != null && !advances(former, member, nowNanos)) {
             return false;
         }
-        Doubt doubt = extend(former, member, nowNanos);
-        if (isDirect || doubt.rises() >= RISES_AGAINST_LEAVE) {
+        Doubt doubt = extend(former, member, isDirect, nowNanos);
+        if (isDirect || doubt.rises() >= MANY_RISES) {
             member.doubt = null;
             return true;
         }
@@ -91,12 +99,14 @@ public final class RevivalProbes {
                 || (isGreater && gapNanos >= members.config().gossipInterval().toNanos());
     }
 
-    private Doubt extend(@Nullable Doubt former, TrackedMember member, long nowNanos) {
+    private Doubt extend(@Nullable Doubt former, TrackedMember member, boolean isAtSource, long nowNanos) {
+        int atSource = isAtSource ? 1 : 0;
         long heartbeat = members.heartbeats.accepted(member.slot());
         long maxGapNanos = members.config().detector().maxInterval().toNanos();
         return former != null && nowNanos - former.lastNanos() <= maxGapNanos
-                ? new Doubt(former.firstNanos(), nowNanos, former.rises() + 1, heartbeat)
-                : new Doubt(nowNanos, nowNanos, 1, heartbeat);
+                ? new Doubt(
+                        former.firstNanos(), nowNanos, former.rises() + 1, former.risesAtSource() + atSource, heartbeat)
+                : new Doubt(nowNanos, nowNanos, 1, atSource, heartbeat);
     }
 
     private boolean canProbe(TrackedMember member) {
