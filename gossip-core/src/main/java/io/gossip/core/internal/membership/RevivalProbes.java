@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * the two members may be unable to reach each other.
  *
  * <p>A member whose clock was set back lists a predecessor with a greater generation, so its own heartbeats
- * {@linkplain DigestSenderIdentifier count as relayed}. But only the owner raises a heartbeat in the response to each probe, so many
- * increases from the member's own address suffice at once.
+ * {@linkplain DigestSenderIdentifier count as relayed}. But a successor can relay only a few last heartbeats, so
+ * ten increases from the member's address suffice, however fast they arrive.
  */
 public final class RevivalProbes {
     private static final int ROUNDS_OF_RISES = 3;
