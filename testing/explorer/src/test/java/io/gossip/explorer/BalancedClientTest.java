@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@link ServiceRegistry#balancedClient} adds to the client of {@link ServiceClientTest}. */
 @Tag("slow")
@@ -96,6 +97,29 @@ class BalancedClientTest {
             rig.simulation.await(Future.all(rig.load(60, "/50", 1_000)));
             assertThat(rig.handledByFirst).isGreaterThan(15);
             assertThat(rig.gauge("avoided")).isZero();
+        });
+    }
+
+    /** In the second case, the oldest calls are sent with too little time for a response. */
+    @ParameterizedTest
+    @ValueSource(ints = {250, 1_000})
+    void twoProvidersThatStartWhileCallsWaitSoonShareTheLoad(int callsBefore) {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            Member first = rig.join(rig.process(rig.simulation.addHost("first")));
+            Member second = rig.join(rig.process(rig.simulation.addHost("second")));
+            rig.serve(first, true);
+            rig.serve(second, false);
+            rig.load(callsBefore, "/500", 5_000);
+
+            rig.offer(first, first);
+            rig.load(20, "/20", 5_000);
+            rig.offer(second, second);
+            rig.load(500, "/20", 5_000);
+
+            rig.handledByFirst = 0;
+            rig.simulation.await(Future.all(rig.load(100, "/20", 5_000)));
+            assertThat(rig.handledByFirst).isBetween(25, 75);
+            assertThat(rig.simulation.timeline().toString()).doesNotContain("avoids");
         });
     }
 
