@@ -124,6 +124,22 @@ class BalancedClientTest {
     }
 
     @Test
+    void aNewProviderLeavesCallsToOneThatHasLongPolls() {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            rig.providers(1);
+            Member second = rig.join(rig.process(rig.simulation.addHost("second")));
+            rig.serve(second, false);
+            rig.load(100, "/60000", 120_000);
+            rig.offer(second, second);
+            rig.load(500, "/2", 5_000);
+
+            rig.handledByFirst = 0;
+            rig.simulation.await(Future.all(rig.load(500, "/2", 5_000)));
+            assertThat(rig.handledByFirst).isBetween(100, 400);
+        });
+    }
+
+    @Test
     void theCallsThatACloseBreaksBlameNoProvider() {
         run(HttpVersion.HTTP_1_1, rig -> {
             rig.providers(1);
