@@ -2,6 +2,7 @@
 package io.gossip.explorer;
 
 import static io.gossip.explorer.Expect.passes;
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -212,7 +213,7 @@ class StaleLivenessTest {
             GossipNodeOptions options = seededBy(seed).setProtocolVersion(protocol);
             NodeIdentity ordinary = node(started(simulation, seed, options)).self();
             Member observer = started(simulation, simulation.addHost("observer"), options);
-            Fault jump = skewed.jumpClock(ofSeconds(3_600));
+            Fault jump = skewed.jumpClock(ofHours(1));
             simulation.await(started(simulation, skewed, options).stop());
             jump.end();
             NodeIdentity setBack = node(started(simulation, skewed, options)).self();
