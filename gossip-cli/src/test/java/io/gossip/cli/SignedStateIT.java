@@ -50,6 +50,9 @@ final class SignedStateIT {
                         .out()
                         .contains(
                                 "problem: the state of unsigned failed signature verification: no signature was received"));
+        LocalNode.await(
+                "the vitals, which are cached apart from the findings, have it too",
+                () -> !reader.run("keys", "unsigned").err().isEmpty());
         CommandResult keys = reader.run("keys", "unsigned");
         assertThat(keys.status()).isZero();
         assertThat(keys.out()).doesNotContain("purple");
