@@ -14,4 +14,4 @@ labels:
     includeTemplates: true
 images:
   - name: gossip
-    newTag: 0.9.0
+    newTag: 0.10.0-SNAPSHOT
