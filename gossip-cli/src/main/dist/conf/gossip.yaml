@@ -9,9 +9,6 @@
 # "gossip config" lists all settings, "gossip config --schema" prints their JSON Schema, and "gossip config --check FILE"
 # validates this file.
 
-# The version of the recommended defaults. Default: none, so every key has its original default. Set it in every new cluster.
-#defaults: "0.7"
-
 # The address of the HTTP API. Default: 127.0.0.1:10000. Set tokens (see below) before you expose it to a network.
 #listen-addr: 0.0.0.0:8080
 

@@ -37,7 +37,7 @@ public final class GossipCommand implements Callable<Integer> {
               help, generate-completion  Explain a command, or set up tab completion
 
             Examples:
-              gossip node --defaults 0.7 --cluster-id shop --seed 10.0.0.1:7280
+              gossip node --cluster-id shop --seed 10.0.0.1:7280 --secret-file secrets
               gossip members --url http://127.0.0.1:10000
 
             'gossip help COMMAND' lists its options. 'gossip --version' prints the version.

@@ -32,8 +32,7 @@ public final class TrainingRun {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> abort(failure.toString()));
         CompletableFuture.delayedExecutor(MAX_MINUTES, TimeUnit.MINUTES).execute(() -> abort("timed out"));
 
-        String node = "node --defaults=0.7 --listen-addr=127.0.0.1:0 --gossip-addr=127.0.0.1:0 --cluster-id="
-                + UUID.randomUUID();
+        String node = "node --listen-addr=127.0.0.1:0 --gossip-addr=127.0.0.1:0 --cluster-id=" + UUID.randomUUID();
         Member first = start(node);
         start(node + " --seed=" + first.gossipAddress());
         CommandStreams streams = CommandStreams.ofProcess();

@@ -47,9 +47,7 @@ final class DoctorIT {
     }
 
     private LocalNode node(String name) {
-        LocalNode local = new LocalNode(vertx, name);
-        local.node.setDefaults("0.6");
-        return local;
+        return new LocalNode(vertx, name);
     }
 
     private static CommandResult doctor(LocalNode member) {
@@ -60,14 +58,6 @@ final class DoctorIT {
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains(texts).doesNotContain("nothing is wrong");
         assertThat(run.status()).isEqualTo(1);
-    }
-
-    @Test
-    void aMemberWithoutTheDefaultsGetsANoteAndStaysHealthy() {
-        CommandResult run = doctor(new LocalNode(vertx, "one").start());
-
-        assertThat(run.out()).startsWith("note: ").contains("set defaults=0.7", "otherwise nothing is wrong");
-        assertThat(run.status()).isZero();
     }
 
     @Test

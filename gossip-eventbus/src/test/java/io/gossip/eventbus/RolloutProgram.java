@@ -60,7 +60,6 @@ final class RolloutProgram {
         Vertx vertx = Vertx.vertx();
         ShutdownHook.install(vertx);
         GossipNodeOptions node = new GossipNodeOptions()
-                .setDefaults("0.7")
                 .setNodeId(args[0])
                 .setListenAddress(args[1])
                 .addSeedNode(args[2])

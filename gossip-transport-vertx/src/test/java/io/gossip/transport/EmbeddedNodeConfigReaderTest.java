@@ -27,6 +27,7 @@ class EmbeddedNodeConfigReaderTest {
     Path directory;
 
     @Test
+    @SuppressWarnings("removal") // The former name must work until it is removed.
     void readsThePeerPortUnderBothNamesAndIgnoresAServiceLink() {
         assertThat(peerPort(Map.of("GOSSIP_PEER_PORT", "7"))).isEqualTo(7);
         assertThat(peerPort(Map.of("GOSSIP_LIFE_LINE_PORT", "8"))).isEqualTo(8);

@@ -12,10 +12,9 @@ import org.junit.jupiter.api.Test;
 
 final class EffectiveConfigFormatterTest {
     @Test
-    void showsTheValuesThatTheDefaultsSelect() {
+    void showsAComputedDefault() {
         ConfigKeyCatalog keys = ProgramOptionTable.KEYS;
-        RawSetting defaults = RawSetting.ofArguments(keys.find("defaults").orElseThrow(), List.of("0.6"), "--defaults");
-        LayeredConfiguration configuration = LayeredConfiguration.layered(keys, List.of(List.of(defaults)));
+        LayeredConfiguration configuration = LayeredConfiguration.layered(keys, List.of());
 
         assertThat(EffectiveConfigFormatter.lines(configuration))
                 .anyMatch(line -> line.matches("pause-timeout +16s +default"));
@@ -34,7 +33,8 @@ final class EffectiveConfigFormatterTest {
                 LayeredConfiguration.layered(keys, List.of(List.of(seeds), List.of(interval)));
 
         assertThat(EffectiveConfigFormatter.lines(configuration))
-                .hasSameSizeAs(keys.all())
+                .hasSameSizeAs(
+                        keys.all().stream().filter(key -> !key.isDeprecated()).toList())
                 .anyMatch(line -> line.matches("seed +a:1, b:2 +f\\.yaml:1"))
                 .anyMatch(line -> line.matches("gossip-interval +see interval-ms +default"))
                 .anyMatch(line -> line.matches("phi-threshold +8\\.0 +default"));
