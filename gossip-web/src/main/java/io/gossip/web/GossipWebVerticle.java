@@ -4,16 +4,23 @@ package io.gossip.web;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
 import io.gossip.eventbus.internal.vertx.VertxMeterRegistry;
-import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;
+import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.openapi.WriteSchemaConstraints;
+import io.gossip.web.internal.security.HttpExposure;
+import io.gossip.web.internal.settings.OwnSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * While that verticle is not running, reads get status 503. When deployed by class name, this verticle reads
  * {@link GossipWebOptions} from the deployment configuration.
  *
- * <p>The verticle needs a port of its own. To use the application's server instead, mount a {@link GossipRouter}.
+ * <p>The verticle needs a port of its own, and {@linkplain GossipWebOptions#setHost tokens beyond the loopback}. To use the application's server instead, mount a {@link GossipRouter}.
  *
  * <p>A response is rendered once per change of the node's snapshot and is shared by all clients. Regardless of the
  * number of clients, the node is queried at most once per gossip interval for the seed nodes and heartbeats in
@@ -37,7 +44,14 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("exports") // Micrometer is optional, so it is not required transitively
 public class GossipWebVerticle extends VerticleBase {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(GossipWebVerticle.class);
     private static final long SHUTDOWN_SECONDS = 2;
+    private static final String FILE_REMEDY =
+            HttpExposure.tokenFileRemedy("read-token-file (GOSSIP_READ_TOKEN_FILE)", "write-token-file");
+    private static final String CODE_REMEDY = "Start from GossipWebOptions.ofProcess() and set read-token-file"
+            + " (GOSSIP_READ_TOKEN_FILE) or write-token-file, or call getSecurity().setTokens";
+    private static final String DROPPED_REMEDY = "Start from GossipWebOptions.ofProcess(), and change the object that"
+            + " getSecurity() returns instead of replacing it or its tokens";
     private static final String NOT_RUNNING = "the web interface has not started, or has stopped;"
             + " call this method only while the GossipWebVerticle is deployed";
     private static final String STOPPED =
@@ -51,6 +65,8 @@ public class GossipWebVerticle extends VerticleBase {
     private @Nullable HttpServer server;
     private volatile @Nullable GossipWebOptions currentOptions; // replaced, never modified
     private @Nullable ProcessAccess access;
+    private @Nullable HttpSettings demanded; // the protections that the options must keep
+    private List<String> reportedDrops = List.of();
     private WebSecurityOptions enforced = new WebSecurityOptions();
     private @Nullable WebHttpServer listener;
     private @Nullable ExclusiveTcpPortClaim claim;
@@ -162,33 +178,73 @@ public class GossipWebVerticle extends VerticleBase {
      * Binds the HTTP port and starts tracking the cluster.
      *
      * @return a future that completes when the port is bound and, if a node is already running, its snapshot is
-     *     available. If binding fails, the one-line message names the host and port
+     *     available. If binding fails, the one-line message names the host and port. Beyond the loopback, it fails
+     *     with an {@link IllegalArgumentException} if {@linkplain GossipWebOptions#setHost the server would be unprotected}
      */
     @Override
     public Future<?> start() {
         GossipWebOptions options = givenOptions != null ? givenOptions : new GossipWebOptions(config());
-        HostPort address = new HostPort(options.getHost(), options.getPort());
-        ExclusiveTcpPortClaim portClaim =
-                ExclusiveTcpPortClaim.of(vertx, address, "the HTTP server of '" + options.getAddressPrefix() + "'");
-        HttpSettings settings = options.settings;
-        Future<?> starting = settings == null ? start(options) : start(options, settings);
-        return starting.onFailure(failure -> portClaim.release()).onSuccess(started -> claim = portClaim);
+        ExclusiveTcpPortClaim portClaim = ExclusiveTcpPortClaim.of(
+                vertx, options.address(), "the HTTP server of '" + options.getAddressPrefix() + "'");
+        return readSettings(options)
+                .compose(read -> startChecked(options))
+                .onFailure(failure -> portClaim.release())
+                .onSuccess(started -> claim = portClaim);
     }
 
-    private Future<?> start(GossipWebOptions options, HttpSettings settings) {
-        return Workers.IO
-                .call(vertx, () -> new ProcessAccess(vertx, settings, options))
-                .compose(checked -> {
-                    access = checked;
-                    return start(options)
-                            .recover(failure -> Future.failedFuture(
-                                    server == null ? checked.withSource(failure, options) : failure))
-                            .onSuccess(started -> checked.watch(() -> {
-                                apply(options()); // not by reconfigure, because a broken certificate must not delay a
-                                // revocation
-                                return Future.succeededFuture();
-                            }));
-                });
+    private Future<?> readSettings(GossipWebOptions options) {
+        HttpSettings settings = options.settings;
+        if (settings != null) {
+            demanded = settings;
+            return Workers.IO
+                    .call(vertx, () -> new ProcessAccess(vertx, settings, options))
+                    .map(read -> access = read);
+        }
+        ProcessSettings process = Environment.of(vertx).settings();
+        // On the loopback, the member itself warns about HTTP settings that nobody has read.
+        if (!exposure(options).isExposed() || process.isClaimed() || this instanceof OwnSettings) {
+            return Future.succeededFuture();
+        }
+        return Workers.IO.call(vertx, () -> HttpSettings.namedBy(process)).map(read -> demanded = read);
+    }
+
+    private Future<?> startChecked(GossipWebOptions options) {
+        ProcessAccess files = access;
+        HttpExposure exposure = exposure(options);
+        exposure.requireSettings(dropped(options), DROPPED_REMEDY);
+        WebSecurityOptions own = (files == null ? options : files.effective(options)).getSecurity();
+        exposure.requireTokens(
+                own.isTokenRequired() || !own.getTokens().isEmpty(), files == null ? CODE_REMEDY : FILE_REMEDY);
+        warnOfDrops(options);
+        if (files == null) {
+            return start(options);
+        }
+        return start(options)
+                .recover(failure -> Future.failedFuture(server == null ? files.withSource(failure, options) : failure))
+                .onSuccess(started -> files.watch(() -> {
+                    apply(options()); // not by reconfigure, because a broken certificate must not delay a revocation
+                    return Future.succeededFuture();
+                }));
+    }
+
+    private HttpExposure exposure(GossipWebOptions options) {
+        return HttpExposure.of(vertx, options.address());
+    }
+
+    private List<String> dropped(GossipWebOptions options) {
+        return demanded == null ? List.of() : demanded.droppedBy(options);
+    }
+
+    private void warnOfDrops(GossipWebOptions options) {
+        List<String> dropped = dropped(options);
+        if (!dropped.isEmpty() && !dropped.equals(reportedDrops)) {
+            LOG.log(
+                    Level.WARNING,
+                    "The HTTP API at " + options.address() + " ignores " + String.join(", ", dropped)
+                            + ", because code or JSON overrides the settings. " + DROPPED_REMEDY
+                            + ", or remove these settings");
+        }
+        reportedDrops = dropped;
     }
 
     private Future<?> start(GossipWebOptions options) {
@@ -197,8 +253,12 @@ public class GossipWebVerticle extends VerticleBase {
                 : registry;
         GossipWebOptions effective = effective(options);
         enforced = effective.getSecurity();
-        if (access == null) {
-            ProcessAccess.warnIfLockedOut(enforced);
+        if (access == null && enforced.isTokenRequired() && enforced.getTokens().isEmpty()) {
+            // Security options that were moved from ofProcess() to other options require a token, but lack the files.
+            LOG.log(
+                    Level.WARNING,
+                    "The HTTP API refuses every token, because tokenRequired is set and its options have no tokens."
+                            + " To use read-token-file or write-token-file, start from GossipWebOptions.ofProcess()");
         }
         WebApiRuntime webApi = new WebApiRuntime(
                 vertx,
@@ -298,12 +358,13 @@ public class GossipWebVerticle extends VerticleBase {
      * Options that require a restart keep their current values and are listed in the result.
      *
      * <p>When the tokens change, all event streams end, so that clients must authenticate again when they reconnect.
-     * May be called from any thread.
+     * Beyond the loopback, removing the last token locks everybody out. May be called from any thread.
      *
      * @param wanted the complete new options, including unchanged ones; they are copied
      * @return the options that were applied and those that require a restart, named as in
      *     {@link GossipWebOptions#toJson()}, with the prefix {@code security.} for security options. The future fails,
-     *     and nothing changes, if the certificate is unusable or the verticle has not started
+     *     and nothing changes, if the certificate is unusable, the verticle has not started, or it listens beyond
+     *     the loopback and the options drop a protection that the settings of the process name
      */
     public Future<Reconfiguration> reconfigure(GossipWebOptions wanted) {
         GossipWebOptions copy = new GossipWebOptions(wanted);
@@ -325,6 +386,7 @@ public class GossipWebVerticle extends VerticleBase {
         }
         WebReconfigurationPlan plan = WebReconfigurationPlan.of(current, wanted);
         GossipWebOptions options = plan.options();
+        exposure(options).requireSettings(dropped(options), DROPPED_REMEDY);
         return Objects.requireNonNull(listener)
                 .reconfigure(options.getSecurity())
                 .map(listening -> {
@@ -338,9 +400,7 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private void apply(GossipWebOptions options) {
-        if (access != null) {
-            access.review(options);
-        }
+        warnOfDrops(options);
         GossipWebOptions effective = effective(options);
         WebSecurityOptions before = enforced;
         enforced = effective.getSecurity();
@@ -353,7 +413,11 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private GossipWebOptions effective(GossipWebOptions options) {
-        return access == null ? options : access.effective(options);
+        GossipWebOptions effective = access == null ? new GossipWebOptions(options) : access.effective(options);
+        if (exposure(options).isExposed()) {
+            effective.getSecurity().setTokenRequired(true); // so that no change of the tokens opens the server
+        }
+        return effective;
     }
 
     /**

@@ -11,13 +11,9 @@ import io.gossip.common.internal.status.ReloadHealth;
 import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.security.TlsKeyPair;
-import io.gossip.web.internal.diagnosis.Finding;
-import io.gossip.web.internal.diagnosis.ServerNote;
-import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.gossip.web.internal.settings.TokenFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -34,9 +30,6 @@ import java.util.function.Supplier;
  * admin server, and must not be a way around that server's tokens. If those are set, they are therefore an upper bound, and
  * apply unchanged unless the verticle has tokens of its own. The result is computed from the current options and files, so no
  * reconfiguration or reload can drop one of the rules.
- *
- * <p>Setters override settings, and a port that works must not change its protocol. So a protection that the code has removed stays
- * off, and is reported in the log and as a finding.
  */
 final class ProcessAccess {
     private static final Logger LOG = VertxAwareLoggerFactory.of(ProcessAccess.class);
@@ -46,9 +39,8 @@ final class ProcessAccess {
     private final HttpSettings settings;
     private final TokenFiles<TokenRole> own = new TokenFiles<>(SERVER);
     private final TokenFiles<TokenRole> admin = new TokenFiles<>(SERVER);
-    private final ServerNote note = new ServerNote();
 
-    /** Reads the files. Blocks, and throws an {@link IllegalArgumentException} that names an unusable or unsafe setting. */
+    /** Reads the files. Blocks, and throws an {@link IllegalArgumentException} that names an unusable setting. */
     ProcessAccess(Vertx vertx, HttpSettings settings, GossipWebOptions options) {
         this.vertx = vertx;
         this.settings = settings;
@@ -62,24 +54,7 @@ final class ProcessAccess {
             admin.addAdminFiles(manager.options(), TokenRole.READ, TokenRole.WRITE);
         }
         checkTls(options.getSecurity());
-        checkTokens(options);
-        review(options);
-    }
-
-    /** Reports the protections of the settings that the options lack. It logs only what has changed since the last call. */
-    void review(GossipWebOptions options) {
-        List<String> lost = settings.overriddenBy(options.getSecurity());
-        if (lost.isEmpty()) {
-            note.clear();
-            return;
-        }
-        String what = "HTTP API at " + address(options) + " " + String.join(", and ", lost)
-                + ", because code or JSON overrides the settings";
-        String remedy =
-                " the object that GossipWebOptions.getSecurity() returns instead of replacing it or its tokens, or remove these settings";
-        if (note.set(new Finding("security_overridden", Finding.Level.NOTE, "the " + what, "change" + remedy))) {
-            LOG.log(Level.WARNING, "The " + what + ". Change" + remedy);
-        }
+        warnIfRestricted(options);
     }
 
     private void checkTls(WebSecurityOptions security) {
@@ -96,29 +71,12 @@ final class ProcessAccess {
         }
     }
 
-    private void checkTokens(GossipWebOptions options) {
-        List<AccessToken> wanted = ownTokens(options);
-        if (wanted.isEmpty() && !admin.areRequired() && !HttpAddressAdvertiser.isPrivate(address(options))) {
-            throw new IllegalArgumentException(addressSource(options) + " is " + address(options)
-                    + ", which other machines may reach, but no token protects it. Set read-token-file"
-                    + " (GOSSIP_READ_TOKEN_FILE) or write-token-file to a file with one token per line, or use"
-                    + " 127.0.0.1:" + options.getPort());
-        }
-        if (!effective(options).getSecurity().getTokens().containsAll(wanted)) {
+    private void warnIfRestricted(GossipWebOptions options) {
+        if (!effective(options).getSecurity().getTokens().containsAll(ownTokens(options))) {
             LOG.log(
                     Level.WARNING,
                     "The HTTP API refuses or restricts some of its own tokens, because it grants nothing that the"
                             + " admin server's tokens would refuse. Add them to admin-read-token-file or admin-write-token-file");
-        }
-    }
-
-    /** Security options that were moved from {@code ofProcess()} to other options still require a token, but lack the files. */
-    static void warnIfLockedOut(WebSecurityOptions security) {
-        if (security.isTokenRequired() && security.getTokens().isEmpty()) {
-            LOG.log(
-                    Level.WARNING,
-                    "The HTTP API refuses every token, because tokenRequired is set and its options have no tokens."
-                            + " To use read-token-file or write-token-file, start from GossipWebOptions.ofProcess()");
         }
     }
 
@@ -128,13 +86,9 @@ final class ProcessAccess {
     }
 
     private String addressSource(GossipWebOptions options) {
-        return address(options).equals(settings.address())
+        return options.address().equals(settings.address())
                 ? settings.source(LISTEN_ADDRESS)
                 : "the address in GossipWebOptions";
-    }
-
-    private static HostPort address(GossipWebOptions options) {
-        return new HostPort(options.getHost(), options.getPort());
     }
 
     /** Returns a copy of the options with the tokens that apply now. */
@@ -147,9 +101,7 @@ final class ProcessAccess {
             tokens = hasOwn ? within(bound, tokens) : bound;
         }
         GossipWebOptions copy = new GossipWebOptions(options);
-        copy.getSecurity()
-                .setTokens(tokens)
-                .setTokenRequired(hasOwn || admin.areRequired() || !HttpAddressAdvertiser.isPrivate(address(options)));
+        copy.getSecurity().setTokens(tokens).setTokenRequired(hasOwn || admin.areRequired());
         return copy;
     }
 
@@ -172,17 +124,15 @@ final class ProcessAccess {
         admin.watch(vertx, apply);
     }
 
-    /** Makes a rejected token file a problem of the member, and an overridden setting one of its findings. */
+    /** Makes a rejected token file a problem of the member. */
     void reportTo(String addressPrefix) {
         VertxLocalMemberRegistry.node(vertx, new GossipAddresses(addressPrefix)).ifPresent(node -> {
             ReloadHealth.attach(node, own);
             ReloadHealth.attach(node, admin);
-            note.attach(node);
         });
     }
 
     void close() {
-        note.detach();
         own.close();
         admin.close();
     }

@@ -8,6 +8,7 @@ import io.gossip.web.internal.routing.RequestBodyReader;
 import io.gossip.web.internal.security.CertificateReloader;
 import io.gossip.web.internal.security.FileDescriptorBudget;
 import io.gossip.web.internal.security.HttpConnectionLimiter;
+import io.gossip.web.internal.security.HttpExposure;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.Future;
@@ -16,6 +17,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -112,12 +114,24 @@ final class WebHttpServer {
                 .requestHandler(handler)
                 .invalidRequestHandler(this::rejectInvalid);
         return UnsharedAddress.of(vertx, options.getHost(), options.getPort())
+                .map(this::requireLoopbackIfTrusted)
                 .compose(server::listen)
                 .recover(failure -> Future.failedFuture(cannotListen(failure)));
     }
 
+    /** A server at {@code localhost} needs no token, so that name must not lead to another interface. */
+    private SocketAddress requireLoopbackIfTrusted(SocketAddress resolved) {
+        if (!HttpExposure.of(vertx, options.address()).isExposed()
+                && HttpExposure.of(vertx, new HostPort(resolved.hostAddress(), resolved.port()))
+                        .isExposed()) {
+            throw new IllegalArgumentException(
+                    "the name leads to " + resolved.hostAddress() + ", which is not a loopback address");
+        }
+        return resolved;
+    }
+
     private IllegalStateException cannotListen(Throwable failure) {
-        HostPort address = new HostPort(options.getHost(), options.getPort());
+        HostPort address = options.address();
         String message = failure instanceof IOException // the native transports throw this too
                 ? "cannot listen for HTTP at " + address
                         + ": the port is in use or needs privileges, or the host is not"

@@ -45,7 +45,6 @@ class ProcessGuardsIT {
     private static final String READER = "reader-0123456789";
     private static final String OF_CODE = "in-code-0123456789";
     private static final String MEMBERS = "/api/v1/members";
-    private static final String FINDING = "security_overridden";
 
     @TempDir
     static Path tls;
@@ -108,7 +107,7 @@ class ProcessGuardsIT {
         assertGuarded(web, way.name());
         assertThat(web.options()).isEqualTo(options());
         assertThat(web.options().toJson().encode()).doesNotContain(READER);
-        assertThat(findings(web, true, READER)).doesNotContain(FINDING);
+        assertThat(warnings.lines()).isEmpty();
     }
 
     @ParameterizedTest
@@ -123,15 +122,41 @@ class ProcessGuardsIT {
 
     @ParameterizedTest
     @EnumSource
+    void noFormStartsBeyondTheLoopbackWithReplacedSecurityOptions(Way way) {
+        assertThat(failure(deploy(way, options().setHost("0.0.0.0").setSecurity(new WebSecurityOptions()))))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("GOSSIP_TLS_CERT", "GOSSIP_HEALTH_NEEDS_TOKEN", "GOSSIP_ALLOWED_HOST");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noFormStartsBeyondTheLoopbackWithTokensFromCodeInPlaceOfTheFile(Way way) {
+        assertThat(failure(deploy(way, withTokenFromCode().setHost("0.0.0.0"))))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("GOSSIP_READ_TOKEN_FILE")
+                .hasMessageNotContaining(OF_CODE);
+    }
+
+    @Test
+    void beyondTheLoopbackAReconfigurationCannotDropTheTokenFile() {
+        GossipWebVerticle web = result(deploy(Way.OBJECT, options().setHost("0.0.0.0")));
+
+        assertThat(failure(web.reconfigure(withTokenFromCode()))).hasMessageContaining("GOSSIP_READ_TOKEN_FILE");
+
+        assertGuarded(web, "after the refusal");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void everyFormReportsReplacedSecurityOptionsAndKeepsTheTokens(Way way) {
         GossipWebVerticle web = result(deploy(way, options().setSecurity(new WebSecurityOptions())));
 
         assertThat(warnings.lines())
                 .singleElement()
                 .asString()
-                .contains("tls-cert", "health-needs-token", "allowed-host");
+                .contains("GOSSIP_TLS_CERT", "GOSSIP_HEALTH_NEEDS_TOKEN", "GOSSIP_ALLOWED_HOST");
         assertThat(get(web, false, MEMBERS, "").statusCode()).isEqualTo(401);
-        assertThat(findings(web, false, READER)).contains(FINDING, "tls-cert");
+        assertThat(get(web, false, MEMBERS, READER).statusCode()).isEqualTo(200);
     }
 
     @ParameterizedTest
@@ -142,10 +167,10 @@ class ProcessGuardsIT {
         assertThat(warnings.lines())
                 .singleElement()
                 .asString()
-                .contains("read-token-file")
+                .contains("GOSSIP_READ_TOKEN_FILE")
                 .doesNotContain(OF_CODE);
         assertThat(get(web, true, MEMBERS, READER).statusCode()).isEqualTo(401);
-        assertThat(findings(web, true, OF_CODE)).contains(FINDING);
+        assertThat(get(web, true, MEMBERS, OF_CODE).statusCode()).isEqualTo(200);
     }
 
     /** Finds the setters by reflection, so that it covers those of later releases. */
@@ -208,21 +233,13 @@ class ProcessGuardsIT {
     }
 
     @Test
-    void anotherServerOfTheMemberListsTheFindingWhileItApplies() {
-        GossipWebVerticle other = result(deploy(Way.OBJECT, new GossipWebOptions().setPort(0)));
+    void onTheLoopbackReconfigurationsReportADroppedSettingOnce() {
         GossipWebVerticle web = result(deploy(Way.OBJECT, options()));
 
         result(web.reconfigure(withTokenFromCode()));
         result(web.reconfigure(withTokenFromCode().setMaxEventStreams(1)));
-        assertThat(warnings.lines()).hasSize(1);
-        assertThat(findings(other, false, "")).contains(FINDING);
 
-        result(web.reconfigure(options()));
-        assertThat(findings(other, false, "")).doesNotContain(FINDING);
-
-        result(web.reconfigure(withTokenFromCode()));
-        result(vertx.undeploy(web.deploymentID()));
-        assertThat(findings(other, false, "")).doesNotContain(FINDING);
+        assertThat(warnings.lines()).singleElement().asString().contains("GOSSIP_READ_TOKEN_FILE");
     }
 
     @Test
@@ -293,12 +310,6 @@ class ProcessGuardsIT {
                 .as(description)
                 .extracting(HttpResponse::statusCode)
                 .containsExactly(200, 401, 401);
-    }
-
-    private String findings(GossipWebVerticle web, boolean isTls, String token) {
-        HttpResponse<Buffer> response = get(web, isTls, "/api/v1/findings", token);
-        assertThat(response.statusCode()).isEqualTo(200);
-        return response.bodyAsString();
     }
 
     private HttpResponse<Buffer> get(GossipWebVerticle web, boolean isTls, String path, String token) {

@@ -39,6 +39,7 @@ public record ValidatedNodeConfig(
     /** For each flag, the flags that its checks depend on. While one of those is invalid, an error would only be a follow-up error. */
     private static final Map<String, Set<String>> DEPENDENCIES = Map.of(
             "--service", Set.of("--service-type"),
+            "--listen-addr", Set.of("--read-token-file", "--write-token-file"),
             "--plain", Set.of("--secret-file"),
             "--tls-cert", Set.of("--tls-key"),
             "--tls-key", Set.of("--tls-cert"),

@@ -413,13 +413,54 @@ final class ValidatedNodeConfigTest {
             --listen-addr=10.1.0.7:8080 --seed=members:7280                               | 10.1.0.7:8080
             --listen-addr=127.0.0.1:8080 --seed=members:7280                              | 127.0.0.1:8080
             """)
-    void aWildcardHttpAddressLeavesTheGossipAddressToARemoteSeed(String options, @Nullable String gossip) {
+    void aWildcardHttpAddressLeavesTheGossipAddressToARemoteSeed(String options, @Nullable String gossip)
+            throws IOException {
         MemberLibraryOptions member =
-                read(sources(Map.of(), options.split(" ", -1))).member();
+                read(sources(credentials(), options.split(" ", -1))).member();
 
         assertThat(member.gossip().getNode().toJson().getString("listenAddress"))
                 .isEqualTo(gossip);
         assertThat(member.web().getPort()).isEqualTo(8080);
+    }
+
+    private Map<String, String> credentials() throws IOException {
+        Path tokens = Files.writeString(directory.resolve("readers"), "reader-0123456789\n");
+        return Map.of("GOSSIP_READ_TOKEN_FILE", tokens.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1:80, false",
+        "127.8.0.1:80, false",
+        "[::1]:80, false",
+        "localhost:80, false",
+        "0.0.0.0:80, true",
+        "[::]:80, true",
+        "192.0.2.7:80, true",
+        "[2001:db8::7]:80, true",
+        "shop.example:80, true",
+        "shop.localhost:80, true"
+    })
+    void httpNeedsATokenFileBeyondTheLoopback(String address, boolean needsTokens) throws IOException {
+        String[] options = {"--listen-addr=" + address, "--gossip-addr=127.0.0.1:7280"};
+
+        assertThat(read(sources(credentials(), options))
+                        .member()
+                        .web()
+                        .getSecurity()
+                        .getTokens())
+                .hasSize(1);
+        if (needsTokens) {
+            assertThatThrownBy(() -> read(sources(Map.of(), options)))
+                    .hasMessageContainingAll("--listen-addr", address, "--read-token-file");
+        } else {
+            assertThat(read(sources(Map.of(), options))
+                            .member()
+                            .web()
+                            .getSecurity()
+                            .isTokenRequired())
+                    .isFalse();
+        }
     }
 
     @ParameterizedTest
@@ -432,8 +473,9 @@ final class ValidatedNodeConfigTest {
             --service=none                                       | 10.1.0.7:7280  | false
             --seed=members:7280                                  | 10.1.0.7:7280  | false
             """)
-    void warnsIfAServiceIsAnnouncedAtTheGossipAddress(String options, String advertised, boolean warns) {
-        ValidatedNodeConfig configuration = read(sources(Map.of(), options.split(" ", -1)));
+    void warnsIfAServiceIsAnnouncedAtTheGossipAddress(String options, String advertised, boolean warns)
+            throws IOException {
+        ValidatedNodeConfig configuration = read(sources(credentials(), options.split(" ", -1)));
 
         assertThat(configuration.serviceWarning(GossipAddress.parse(advertised)).stream())
                 .hasSize(warns ? 1 : 0)

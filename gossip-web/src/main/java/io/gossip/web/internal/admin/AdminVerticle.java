@@ -9,8 +9,12 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.NodeOptionTable;
+import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;
@@ -18,17 +22,21 @@ import io.gossip.web.GossipWebVerticle;
 import io.gossip.web.TokenRole;
 import io.gossip.web.internal.api.HostNames;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
+import io.gossip.web.internal.security.HttpExposure;
+import io.gossip.web.internal.settings.OwnSettings;
 import io.gossip.web.internal.settings.TokenFiles;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class AdminVerticle extends VerticleBase implements AdminServer {
     private static final Logger LOG = VertxAwareLoggerFactory.of(AdminVerticle.class);
     private static final String PREFIX = "gossip.admin";
+    private static final Set<String> TOKEN_KEYS = Set.of("admin-read-token-file", "admin-write-token-file");
 
     private final Promise<Void> nodeStarted = Promise.promise();
     private volatile GossipNodeOptions options = new GossipNodeOptions();
@@ -68,8 +77,24 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     @Override
     public Future<?> start() {
         return Workers.IO
-                .call(vertx, () -> tokens.addAdminFiles(options, TokenRole.READ, TokenRole.WRITE))
-                .compose(read -> deployWeb());
+                .call(vertx, () -> {
+                    tokens.addAdminFiles(options, TokenRole.READ, TokenRole.WRITE);
+                    return droppedTokenFiles();
+                })
+                .compose(this::deployWeb);
+    }
+
+    /** Returns the sources of the process's admin token files that the options do not use. Blocks if a settings file is named. */
+    private List<String> droppedTokenFiles() {
+        ProcessSettings process = Environment.of(vertx).settings();
+        JsonObject used = options.toJson();
+        return new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS)
+                .validSettings(process.properties(), process.variables()).stream()
+                        .filter(setting -> TOKEN_KEYS.contains(setting.key().name()))
+                        .filter(setting -> !setting.toJson()
+                                .equals(used.getValue(setting.key().option().name())))
+                        .map(setting -> setting.origin().name(setting.key()))
+                        .toList();
     }
 
     private static Future<Void> start(VerticleBase verticle, Context context) {
@@ -102,16 +127,17 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
         }
     }
 
-    private Future<?> deployWeb() {
+    private Future<?> deployWeb(List<String> dropped) {
         HostPort address = HostPort.parse("adminAddress", Objects.requireNonNull(options.getAdminAddress()));
-        if (!tokens.areRequired() && !HttpAddressAdvertiser.isPrivate(address)) {
-            throw new IllegalArgumentException("admin-addr is " + address + ", which other machines may reach, but no"
-                    + " token protects it. Set admin-read-token-file (GOSSIP_ADMIN_READ_TOKEN_FILE) or"
-                    + " admin-write-token-file to a file with one token per line, or use 127.0.0.1:" + address.port());
-        }
+        HttpExposure exposure = HttpExposure.of(vertx, address);
+        exposure.requireSettings(dropped, "Start from GossipNodeOptions.ofProcess(), and keep its admin token files");
+        exposure.requireTokens(
+                tokens.areRequired(),
+                HttpExposure.tokenFileRemedy(
+                        "admin-read-token-file (GOSSIP_ADMIN_READ_TOKEN_FILE)", "admin-write-token-file"));
         GossipWebOptions webOptions = webOptions(address, options);
         webOptions.getSecurity().setTokens(tokens.current(AccessToken::new)).setTokenRequired(tokens.areRequired());
-        GossipWebVerticle web = new GossipWebVerticle(webOptions);
+        GossipWebVerticle web = new AdminWebVerticle(webOptions);
         serving = web.serveAfter(nodeStarted.future());
         measure(web);
         return startChild(web)
@@ -181,5 +207,11 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
                 .call(vertx, () -> HostNames.own(System.getenv()))
                 .onSuccess(name ->
                         name.ifPresent(found -> node.withState(access -> access.setReserved(HostNames.KEY, name))));
+    }
+
+    private static final class AdminWebVerticle extends GossipWebVerticle implements OwnSettings {
+        AdminWebVerticle(GossipWebOptions options) {
+            super(options);
+        }
     }
 }

@@ -115,13 +115,4 @@ public final class HttpAddressAdvertiser {
                 ? canonical.equals("localhost") || canonical.endsWith(".localhost")
                 : literal.isLoopbackAddress();
     }
-
-    /**
-     * {@return whether only this machine can reach an address} A name below {@code localhost} is resolved like any other, and so
-     * could lead to another interface.
-     */
-    public static boolean isPrivate(HostPort address) {
-        return isLoopback(address.host())
-                && (address.literal().isPresent() || address.host().equalsIgnoreCase("localhost"));
-    }
 }
