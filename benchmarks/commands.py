@@ -21,14 +21,7 @@ JAVA = os.environ["JAVA_HOME"] + "/bin/java" if os.environ.get("JAVA_HOME") else
 
 
 def write_archive(home):
-    """Does what the manual of that version says."""
-    if (home / "bin/gossip-archive").exists():
-        subprocess.run([home / "bin/gossip-archive"], stdout=sys.stderr, check=True)
-    else:
-        variables = dict(os.environ, JAVA_OPTS=f"-XX:ArchiveClassesAtExit={home}/lib/gossip.jsa -Xlog:disable")
-        with subprocess.Popen([home / "bin/gossip", "node", "--listen-addr=127.0.0.1:0"], env=variables, stdout=subprocess.PIPE) as member:
-            member.stdout.readline()
-            member.terminate()
+    subprocess.run([home / "bin/gossip-archive"], stdout=sys.stderr, check=True)
     if not any(home.glob("lib/*.jsa")):
         raise RuntimeError(f"{home} has no class archive")
 

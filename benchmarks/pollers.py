@@ -67,7 +67,7 @@ class Gossip:
     providers_path = "/api/v1/services/orders?format=json"
 
     def command(self, member, directory):
-        return [os.environ["PROGRAM"], "node", "--defaults", "0.7", "--node-id", f"m{member}",
+        return [os.environ["PROGRAM"], "node", "--node-id", f"m{member}",
                 "--listen-addr", f"127.0.0.1:{port(member)}", "--seed", f"127.0.0.1:{port(0)}"]
 
     def writer_and_reader(self):

@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** The two members of {@code testing/system/lossy-catch-up}, with default settings. It uses only API that release 0.2.0 has too. */
+/** The two members of {@code testing/system/lossy-catch-up}, with default settings. */
 public final class LossyCatchUp {
     private static final String OWNER = "127.0.1.1:7280";
     private static final String JOINER = "127.0.1.2:7280";

@@ -169,7 +169,6 @@ public final class ServiceCalls {
 
     private static ServiceRegistry member(Vertx vertx, String name, String address, String seed) {
         GossipNodeOptions node = new GossipNodeOptions()
-                .setDefaults("0.7")
                 .setNodeId(name)
                 .setListenAddress(address)
                 .addSeedNode(seed);

@@ -20,7 +20,7 @@ import java.util.logging.Logger;
 
 /**
  * The members on one side of the network that {@code testing/system/small-datagrams} creates. They limit datagrams to 1,232 bytes,
- * and otherwise use the defaults.
+ * and otherwise use the settings of the process.
  */
 public final class SmallDatagrams {
     private static final int FIRST_PORT = 7_300;
@@ -58,7 +58,7 @@ public final class SmallDatagrams {
     }
 
     private void start(String address, String seedNode) {
-        GossipNodeOptions options = new GossipNodeOptions()
+        GossipNodeOptions options = GossipNodeOptions.ofProcess()
                 .setListenAddress(address)
                 .addSeedNode(seedNode)
                 .setMaxDatagramBytes(1_232);

@@ -74,7 +74,6 @@ interface World {
 
     static Future<String> join(Vertx vertx, String address, String seed) {
         GossipNodeOptions node = new GossipNodeOptions()
-                .setDefaults("0.7")
                 .setListenAddress(address)
                 .addSeedNode(seed);
         return vertx.deployVerticle(new GossipVerticle(new GossipOptions().setNode(node)));

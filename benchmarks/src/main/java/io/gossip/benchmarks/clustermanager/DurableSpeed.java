@@ -85,15 +85,15 @@ public final class DurableSpeed {
         }
     }
 
-    /** Each cluster has a network of its own, so that its traffic can be counted. Each has its recommended defaults. */
+    /** Each cluster has a network of its own, so that its traffic can be counted. */
     private static void compareWithRelease(String[] args) {
         try (Network ownHosts = Network.loopback();
                 Network otherHosts = Network.loopback();
                 Cluster<MemberDriver> cluster = new Cluster<>("benchmarks", "durable-release")) {
-            List<String> options = List.of("-cp", System.getProperty("java.class.path"), "-Dgossip.defaults=0.7");
+            List<String> options = rolloutOptions(System.getProperty("java.class.path"));
             IntFunction<MemberDriver> ownLauncher = DurableMember.launcher(cluster, ownHosts, 0, options, true);
             IntFunction<MemberDriver> otherLauncher = DurableMember.launcher(
-                    cluster, otherHosts, DurableMember.MEMBERS, List.of("-cp", args[2], "-Dgossip.defaults=0.6"), true);
+                    cluster, otherHosts, DurableMember.MEMBERS, rolloutOptions(args[2]), true);
             List<MemberDriver> ownMembers = DurableMember.start(cluster, ownLauncher);
             List<MemberDriver> otherMembers = DurableMember.start(cluster, otherLauncher);
             compare(
@@ -117,6 +117,11 @@ public final class DurableSpeed {
                     other.failures(),
                     other.writes());
         }
+    }
+
+    /** Both versions get the settings that decide what a rolling restart costs, whatever their defaults are. */
+    private static List<String> rolloutOptions(String classPath) {
+        return List.of("-cp", classPath, "-Dgossip.keep-vote=true", "-Dgossip.operation-timeout=1m");
     }
 
     private static void compare(Side own, Side other, String[] args, Runnable afterRound) {

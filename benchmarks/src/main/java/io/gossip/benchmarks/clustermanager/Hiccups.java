@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes a {@link HiccupMember} through pauses, outages and the loss of the leader's machine, on gossip and on Hazelcast, and prints a
  * Markdown table. Each system has a second cluster, in which the affected member holds a lock. A fifth is gossip with a shared secret. All run at
- * once, for about five minutes. It needs root. {@code GOSSIP_DEFAULTS} selects other defaults than 0.7.
+ * once, for about five minutes. It needs root.
  */
 public final class Hiccups {
     /** Longer than the failure detection of both systems. Whatever is still open then counts as failed or lost. */
@@ -128,7 +128,6 @@ public final class Hiccups {
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
                 DataMember.COMMON_POOL,
-                "-Dgossip.defaults=" + System.getenv().getOrDefault("GOSSIP_DEFAULTS", "0.7"),
                 "-Dgossip.expected-members=" + HiccupMember.MEMBERS,
                 "-Dgossip.node-id=" + host,
                 "-cp",

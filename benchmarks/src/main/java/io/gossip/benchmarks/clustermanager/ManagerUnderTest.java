@@ -4,16 +4,24 @@ package io.gossip.benchmarks.clustermanager;
 import io.gossip.benchmarks.HazelcastOnTcp;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.PlainDatagrams;
 import io.vertx.core.spi.cluster.ClusterManager;
 
-/** The cluster managers under test. Each has its defaults, unless the environment has settings for gossip. */
+/**
+ * The cluster managers under test. Each has its defaults, unless the environment has settings for gossip. Hazelcast does not encrypt,
+ * so gossip does not either, unless those settings name a secret.
+ */
 enum ManagerUnderTest {
     GOSSIP {
         @Override
         ClusterManager manager(String host, String seedHost) {
-            return new GossipClusterManager(GossipNodeOptions.ofProcess()
+            GossipNodeOptions options = GossipNodeOptions.ofProcess()
                     .setListenAddress(host + ":" + GOSSIP_PORT)
-                    .addSeedNode(seedHost + ":" + GOSSIP_PORT));
+                    .addSeedNode(seedHost + ":" + GOSSIP_PORT);
+            if (options.getSecretFile() == null && !host.startsWith("127.")) {
+                options.setPlain(PlainDatagrams.SEND);
+            }
+            return new GossipClusterManager(options);
         }
     },
     HAZELCAST {

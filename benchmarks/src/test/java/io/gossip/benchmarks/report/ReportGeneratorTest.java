@@ -70,11 +70,11 @@ class ReportGeneratorTest {
                 date: 2026-01-01
                 load average: not recorded
                 commit: not recorded
-                note: Release 0.2.0 ran once. Medians of 3 runs.
+                note: Release 0.9.0 ran once. Medians of 3 runs.
 
-                | | gossip | release 0.1.0, V0 | 0.2.0 | other 0.7.0 | gossip / 0.2.0 |
+                | | gossip | release 0.9.0, V0 | 0.9.0 | other 0.7.0 | gossip / 0.9.0 |
                 | --- | --- | --- | --- | --- | --- |
-                | V2 (0.1.0 in V0) | 1 | 2 | 3 | 4 | 5 |
+                | V2 (0.9.0 in V0) | 1 | 2 | 3 | 4 | 5 |
                 """);
 
         assertThat(result.withoutEarlierReleases().toMarkdown()).endsWith("""
