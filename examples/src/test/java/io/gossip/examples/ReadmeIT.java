@@ -83,7 +83,6 @@ final class ReadmeIT {
 
         Program program = run("manager", Objects.requireNonNull(seed.node()));
 
-        program.awaitLine(".*GOSSIP_DEFAULTS.*");
         program.awaitLine("hello");
         assertSeesBothMembers(program);
         Waiting.until(() -> received.contains("hello"), () -> received);

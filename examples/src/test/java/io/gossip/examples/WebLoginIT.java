@@ -32,7 +32,7 @@ final class WebLoginIT {
         AtomicInteger clicks = new AtomicInteger();
         Promise<Void> bothArrived = Promise.promise();
         GossipClusterManager manager = new GossipClusterManager(
-                new GossipNodeOptions().setDefaults("0.7").setListenAddress("127.0.0.1:0"));
+                new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
         Vertx vertx =
                 Vertx.builder().withClusterManager(manager).buildClustered().await();
         try {

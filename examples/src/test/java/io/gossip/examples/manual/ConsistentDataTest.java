@@ -112,7 +112,6 @@ class ConsistentDataTest {
 
     private static GossipNodeOptions options() {
         GossipNodeOptions options = GossipNodeOptions.ofProcess() // for new GossipClusterManager(options)
-                .setDefaults("0.7")
                 .setExpectedMembers(3)
                 .setConsistentDataDir("/var/lib/shop/consistent");
         return options;

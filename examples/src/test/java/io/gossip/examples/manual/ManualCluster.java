@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the blocks of the manual on whole members, each on its own host, in virtual time and with the recommended defaults.
+ * Runs the blocks of the manual on whole members, each on its own host, in virtual time.
  *
  * <p>A recipe that works once can still fail after a restart, or when tombstones expire after ten minutes. So {@link #check} asserts
  * what the page promises, restarts each member, lets eleven minutes pass, and asserts it again. The last member is killed, and the
@@ -59,7 +59,7 @@ public final class ManualCluster {
 
     private final Setup setup;
     private final List<String> names;
-    private final Map<String, String> settings = new TreeMap<>(Map.of("defaults", "0.7", "seed", "members.test:7280"));
+    private final Map<String, String> settings = new TreeMap<>(Map.of("seed", "members.test:7280"));
     private final List<Function<App, Future<String>>> deployments = new ArrayList<>();
     private final Map<String, App> apps = new LinkedHashMap<>();
     private final List<String> allowedFailures = new ArrayList<>();

@@ -44,7 +44,6 @@ class ThirdMemberIT {
                                     "-XX:TieredStopAtLevel=1",
                                     "-cp",
                                     System.getProperty("java.class.path"),
-                                    "-Dgossip.defaults=0.7",
                                     "-Dgossip.expected-members=3",
                                     "-Dgossip.cluster-id=third-member",
                                     "-Dgossip.gossip-addr=127.0.0.1:0",
@@ -60,7 +59,6 @@ class ThirdMemberIT {
     @Test
     void theSurvivorOfTwoKeepsItsMapsBesideAThirdMember() {
         GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
-                .setDefaults("0.7")
                 .setExpectedMembers(3)
                 .setClusterId("third-member")
                 .setListenAddress("127.0.0.1:0"));

@@ -36,7 +36,6 @@ class TwoMembersTest {
                     .map(simulation::addHost)
                     .toList();
             GossipNodeOptions options = new GossipNodeOptions()
-                    .setDefaults("0.7")
                     .setExpectedMembers(hosts.size())
                     .setSeedNodes(hosts.stream().map(Host::gossipAddress).toList())
                     .setQuorumRecovery(choice == Choice.AVAILABLE ? QuorumRecovery.AVAILABLE : QuorumRecovery.SAFE);

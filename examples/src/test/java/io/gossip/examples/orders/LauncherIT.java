@@ -44,7 +44,6 @@ class LauncherIT {
                 "{\"metricsOptions\": {\"enabled\": true, \"prometheusOptions\": {\"enabled\": true}}}");
 
         try (Program program = new Program(
-                "-Dgossip.defaults=0.7",
                 "-Dgossip.cluster-id=orders",
                 "-Dgossip.node-id=launched",
                 "-Dgossip.listen-addr=127.0.0.1:" + apiPort,

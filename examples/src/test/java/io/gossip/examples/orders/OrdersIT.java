@@ -32,7 +32,6 @@ class OrdersIT {
         orders = WebClient.wrap(ServiceRegistry.create(vertx).balancedClient("orders"));
         GossipOptions member = new GossipOptions();
         member.getNode()
-                .setDefaults("0.7")
                 .setListenAddress("127.0.0.1:0")
                 .setClusterId(UUID.randomUUID().toString());
         DeploymentOptions http = new DeploymentOptions().setConfig(JsonObject.of("host", "127.0.0.1", "port", -1));

@@ -48,7 +48,6 @@ final class Applications implements AutoCloseable {
 
     Member start(UnaryOperator<GossipNodeOptions> settings, Member... seeds) {
         GossipNodeOptions options = new GossipNodeOptions()
-                .setDefaults("0.6")
                 .setClusterId("shop")
                 .setListenAddress("127.0.0.1:0")
                 .setAdminAddress("127.0.0.1:0")

@@ -78,7 +78,6 @@ final class DashboardCluster implements AutoCloseable {
     private void start(String nodeId, GossipWebOptions web) {
         int number = members.size();
         GossipNodeOptions node = new GossipNodeOptions()
-                .setDefaults("0.6")
                 .setNodeId(nodeId)
                 .setListenAddress("127.0.0.1:0")
                 .setGossipIntervalMillis(INTERVAL_MILLIS)
