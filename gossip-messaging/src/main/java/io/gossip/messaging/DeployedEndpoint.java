@@ -7,6 +7,7 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -67,10 +68,19 @@ final class DeployedEndpoint<E extends AbstractMessagingEndpoint> {
                         addressPrefix,
                         view,
                         security,
+                        host -> admit(addresses, host),
                         VertxLocalMemberRegistry.streams(vertx, addresses)));
                 endpoint = created;
                 return created.open();
             });
+        }
+
+        private Future<Void> admit(GossipAddresses addresses, String host) {
+            return VertxLocalMemberRegistry.node(vertx, addresses)
+                    .map(node -> NodeInternals.of(node).admit("The direct-message server", host))
+                    .orElseGet(() -> Future.failedFuture(new IllegalStateException(
+                            "Cannot start direct messages, because no GossipVerticle with the address prefix '"
+                                    + addressPrefix + "' runs in this Vert.x instance")));
         }
 
         @Override

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * A carrier of datagrams between members. {@link UdpTransport} is the production implementation. Decorate it to change
- * what goes over the wire.
+ * what goes over the wire. With any transport but those of {@link InMemoryNetwork}, a node listens beyond the loopback
+ * only with a {@linkplain GossipNodeOptions#setSecretFile secret} or with {@link PlainDatagrams#SEND}.
  *
  * <p>Implementations must keep this contract, whose numbers the contract test cites:
  *

@@ -5,6 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.Transport;
+import io.gossip.transport.internal.startup.SecretRule;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -17,7 +18,7 @@ import java.util.List;
  * keys only in response to a datagram, or to members that it has heard from, so until then no other member learns its
  * keys.
  */
-public final class GossipStartupGateTransport implements Transport {
+public final class GossipStartupGateTransport implements SecretRule.OwnTransport {
     /** The buffer's capacity. Further datagrams are dropped, and gossip repeats them. */
     private static final int MAX_HELD = 16;
 
@@ -51,6 +52,11 @@ public final class GossipStartupGateTransport implements Transport {
     @Override
     public boolean hasTcp() {
         return transport.hasTcp();
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return SecretRule.isInMemory(transport);
     }
 
     private static final class GatedSocket extends GossipSocket.Forwarding {

@@ -93,8 +93,8 @@ final class VirtualEnvironment implements Environment, HostRoutingTable {
     }
 
     @Override
-    public boolean endsWithJvm() {
-        return false;
+    public boolean isSimulated() {
+        return true;
     }
 
     @Override

@@ -78,8 +78,8 @@ public interface Environment {
      */
     Runnable onExit(Supplier<CompletableFuture<Void>> task, Duration limit);
 
-    /** {@return whether the exit of the JVM is that of the process} A simulated process ends earlier. */
-    boolean endsWithJvm();
+    /** {@return whether the process is simulated} It then ends before the JVM, and no real machine can reach it. */
+    boolean isSimulated();
 
     /** Threads for work that must delay neither an event loop nor the application's workers. */
     interface Pool extends Executor {

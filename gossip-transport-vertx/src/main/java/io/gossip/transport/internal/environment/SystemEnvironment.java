@@ -66,8 +66,8 @@ final class SystemEnvironment implements Environment {
     }
 
     @Override
-    public boolean endsWithJvm() {
-        return true;
+    public boolean isSimulated() {
+        return false;
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.persistence.DirectoryStore;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.startup.NodeStartupInfo;
+import io.gossip.transport.internal.startup.SecretRule;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -103,6 +104,9 @@ public abstract class NodeInternals {
 
     /** Returns the facts with which the node started. */
     public abstract NodeStartupInfo startup();
+
+    /** Checks whether a further server of the member may listen at a host, as {@link SecretRule#admit} does. */
+    public abstract Future<Void> admit(String server, String host);
 
     /** Returns the store of the node's data directory, if it has one. */
     public abstract Optional<DirectoryStore> directory();

@@ -24,11 +24,16 @@ public final class UnsharedAddress {
 
     /** Returns the address to listen at. A host name is resolved as Vert.x resolves it for a server. */
     public static Future<SocketAddress> of(Vertx vertx, String host, int port) {
+        return resolve(vertx, host)
+                .map(ip -> SocketAddress.inetSocketAddress(new InetSocketAddress(named(host, ip), port)));
+    }
+
+    /** Returns the IP address at which a server of Vert.x with this host listens. */
+    public static Future<InetAddress> resolve(Vertx vertx, String host) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
-        Future<InetAddress> resolved = literal != null
+        return literal != null
                 ? Future.succeededFuture(literal)
                 : ((VertxInternal) vertx).nameResolver().resolve(host);
-        return resolved.map(ip -> SocketAddress.inetSocketAddress(new InetSocketAddress(named(host, ip), port)));
     }
 
     private static InetAddress named(String host, InetAddress ip) {
