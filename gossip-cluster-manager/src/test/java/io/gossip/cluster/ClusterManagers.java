@@ -36,7 +36,6 @@ public final class ClusterManagers {
         String address = "127.0.0.1:" + FreePorts.next();
         GossipNodeOptions options = new GossipNodeOptions()
                 .setProtocolVersion(ProtocolChoice.valueOf(System.getProperty("suite.protocol", "AUTO")))
-                .setDefaults(System.getProperty("suite.defaults"))
                 .setClusterId(clusterId)
                 .setListenAddress(address)
                 .setSeedNodes(addresses)

@@ -10,7 +10,6 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.tests.eventbus.FaultToleranceTest;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The official fault tolerance suite, which kills processes. They find the cluster manager as a service provider. */
@@ -20,23 +19,17 @@ public class GossipFaultToleranceIT extends FaultToleranceTest {
     @Override
     protected ClusterManager getClusterManager() {
         System.setProperty("gossip.gossip-addr", address);
-        return new GossipClusterManager(
-                GossipNodeOptions.ofProcess().setDefaults(System.getProperty("suite.defaults")));
+        return new GossipClusterManager(GossipNodeOptions.ofProcess());
     }
 
     @Override
     protected List<String> getExternalNodeSystemProperties() {
-        List<String> arguments = new ArrayList<>(List.of(
+        return List.of(
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Dgossip.gossip-addr=127.0.0.1:0",
                 "-Dgossip.seed=" + address,
-                Node.class.getName())); // the suite's main class and its configuration become the arguments
-        String defaults = System.getProperty("suite.defaults");
-        if (defaults != null) {
-            arguments.add(0, "-Dgossip.defaults=" + defaults);
-        }
-        return arguments;
+                Node.class.getName()); // the suite's main class and its configuration become the arguments
     }
 
     /** The suite waits only until this member has noticed the deaths, but the survivor has its own failure detector. */

@@ -85,7 +85,6 @@ final class DurableGroupIT {
         String name = "member-" + index;
         List<String> options = List.of(
                 "-Xmx256m",
-                "-Dgossip.defaults=0.7",
                 "-Dgossip.cluster-id=" + cluster.directory().getFileName(),
                 "-Dgossip.gossip-addr=" + addresses.get(index),
                 "-Dgossip.seed=" + String.join(",", addresses),

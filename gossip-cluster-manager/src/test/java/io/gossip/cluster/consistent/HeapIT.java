@@ -75,7 +75,7 @@ class HeapIT {
     /** The state is nearly full, and values of 450 bytes bring the queue close to both of its limits. */
     @Test
     void rejectsTheExcessDuringAnOutage() {
-        try (ProcessCluster cluster = new ProcessCluster("heap-outage", 3, "-Dgossip.defaults=0.7")) {
+        try (ProcessCluster cluster = new ProcessCluster("heap-outage", 3)) {
             ProcessCluster.Roles roles = cluster.bootstrap();
             MemberHandle writer = roles.followers().get(0);
             assertThat(put(writer, new MemberHandle.Keys(0, 480), 480).failures())

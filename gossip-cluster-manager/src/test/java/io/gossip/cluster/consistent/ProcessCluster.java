@@ -3,13 +3,12 @@ package io.gossip.cluster.consistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.Release;
 import io.gossip.cluster.sessions.Await;
 import io.gossip.testkit.Cluster;
 import io.gossip.testkit.MemberJvm;
 import io.gossip.testkit.Network;
-import java.io.File;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +54,10 @@ final class ProcessCluster extends Cluster<MemberHandle> {
         this.jvmOptionsByHost = jvmOptionsByHost;
     }
 
-    /** Returns the JVM options with which a member runs an earlier release. */
-    static List<String> releaseOptions(String version) {
-        Path jars = Path.of("..", "target", "baseline", "cluster-manager-" + version);
-        assertThat(jars).as("the jars that .ci/lib/baseline builds").isDirectory();
-        List<String> classPath =
-                new ArrayList<>(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
-        classPath.removeIf(entry -> !entry.contains("test-classes") && !entry.contains("test-kit"));
-        classPath.add(jars + "/*");
-        return List.of("-cp", String.join(File.pathSeparator, classPath));
+    /** Returns the JVM options with which a member runs a release. */
+    static List<String> optionsOf(Release release) {
+        return Stream.concat(Stream.of("-cp", release.classPath()), release.settings().stream())
+                .toList();
     }
 
     /** Starts the expected members at the hosts from 1 on, and waits for their group. */
@@ -183,6 +177,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 "-XX:-UsePerfData",
                 "-Dgossip.gossip-addr=" + gossipAddress(host),
                 "-Dgossip.seed=" + seeds,
+                "-Dgossip.secret-file=" + secretFile(),
                 "-Dgossip.expected-members=" + expectedMembers));
         options.addAll(jvmOptionsByHost.apply(host));
         List<String> command = new ArrayList<>(wrapperByHost.apply(host));

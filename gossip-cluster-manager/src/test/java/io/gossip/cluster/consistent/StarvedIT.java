@@ -27,8 +27,7 @@ class StarvedIT {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void startsAndServesACounterWithoutAFailure() throws IOException {
         try (CpuLimits limits = new CpuLimits();
-                ProcessCluster cluster =
-                        new ProcessCluster("starved", 3, "-Dgossip.defaults=0.7", ProcessCluster.OPTIMIZING_COMPILER)) {
+                ProcessCluster cluster = new ProcessCluster("starved", 3, ProcessCluster.OPTIMIZING_COMPILER)) {
             List<List<String>> wrappers =
                     List.of(limits.wrapper(PERCENT), limits.wrapper(PERCENT), limits.wrapper(PERCENT));
             cluster.setWrappers(host -> wrappers.get(host - 1));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Real processes with {@code defaults=0.6} exit in several ways. {@code -Dgossip.drain.seconds} sets how long one of them drains. */
+/** Real processes exit in several ways. {@code -Dgossip.drain.seconds} sets how long one of them drains. */
 @Tag("slow")
 class ExitHandoverIT {
     private static final int SIGTERM_STATUS = 143;
@@ -28,7 +28,6 @@ class ExitHandoverIT {
                     command(
                             List.of(
                                     "-Xmx128m",
-                                    "-Dgossip.defaults=0.6",
                                     "-Dgossip.cluster-id=exit-handover",
                                     "-Dgossip.expected-members=3",
                                     "-Dgossip.phi-threshold=1000",

@@ -12,7 +12,7 @@ import io.vertx.ext.healthchecks.Status;
 
 /**
  * The application that {@code testing/system/rollouts} replaces. It has the operations of {@link UpgradeProcess} and the path {@code /ready} on port
- * 8080, and takes its settings from the environment. It may use only the API of 0.4.0.
+ * 8080, and takes its settings from the environment. It may use only the API of the previous release.
  */
 public final class RolloutProcess {
     private RolloutProcess() {}

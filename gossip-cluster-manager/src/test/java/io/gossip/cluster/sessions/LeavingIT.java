@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.sessions;
 
+import io.gossip.cluster.Release;
 import io.gossip.testkit.FreePorts;
 import java.time.Duration;
 import java.util.Collections;

@@ -3,6 +3,7 @@ package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.Release;
 import io.gossip.cluster.sessions.MemberHandle.PutResult;
 import io.gossip.testkit.Network;
 import io.gossip.testkit.Programs;

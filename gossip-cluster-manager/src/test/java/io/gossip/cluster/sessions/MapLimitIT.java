@@ -3,6 +3,7 @@ package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.Release;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;

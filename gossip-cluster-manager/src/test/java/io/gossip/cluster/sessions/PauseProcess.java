@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The commands of a {@link MemberProgram} that sends and consumes publications and requests. It also runs on the jars of 0.5.0. */
+/** The commands of a {@link MemberProgram} that sends and consumes publications and requests. It also runs on the jars of the previous release. */
 public final class PauseProcess {
     private final GossipClusterManager manager =
             new GossipClusterManager(GossipNodeOptions.ofProcess().setListenAddress("127.0.0.1:0"));

@@ -4,13 +4,14 @@ package io.gossip.cluster.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.cluster.Release;
 import io.gossip.testkit.Cluster;
 import io.gossip.testkit.MemberJvm;
 import io.gossip.testkit.Network;
 import io.gossip.testkit.RandomSeed;
-import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,6 @@ final class ProcessCluster extends Cluster<MemberHandle> {
     private final String clusterId = UUID.randomUUID().toString();
     private final Map<MemberHandle, Release> started = new LinkedHashMap<>();
     private final List<MemberHandle> ready = new CopyOnWriteArrayList<>();
-    private final JsonObject commonSettings = new JsonObject();
 
     /** Runs the members on free ports of the machine's own loopback. */
     ProcessCluster(String name, int heapMiB) {
@@ -70,19 +70,6 @@ final class ProcessCluster extends Cluster<MemberHandle> {
         return ready.stream().filter(member -> started.get(member) == release).toList();
     }
 
-    /** Returns the options with which a member in the test's own process joins on the loopback. */
-    GossipNodeOptions options() {
-        return new GossipNodeOptions()
-                .setClusterId(clusterId)
-                .setListenAddress("127.0.0.1:0")
-                .setSeedNodes(ready.stream().map(MemberHandle::address).toList());
-    }
-
-    /** Gives the recommended {@code operation-timeout} to later members, which must all run the current release. */
-    void waitThroughPauses() {
-        commonSettings.put("operationTimeoutSeconds", 60);
-    }
-
     /** Starts members one after the other. */
     void start(int count, Release release) {
         for (int i = 0; i < count; i++) {
@@ -97,36 +84,28 @@ final class ProcessCluster extends Cluster<MemberHandle> {
 
     /** Starts a member with a fixed address and one seed node, as on a host of its own, and waits until it is ready. */
     MemberHandle startAt(String address, String seed) {
-        return awaitReady(launch(Release.CURRENT, address, List.of(seed), new JsonObject()));
+        return awaitReady(launch(Release.CURRENT, address, List.of(seed), List.of()));
     }
 
-    /** Starts a member with consistent data and one seed node on the loopback, and waits until it is ready. */
-    MemberHandle startWithConsistentData(Release release, int expectedMembers, String seed) {
-        return awaitReady(
-                launch(release, "127.0.0.1:0", List.of(seed), JsonObject.of("expectedMembers", expectedMembers)));
-    }
-
-    /** Starts a member, which is one of the {@link #members()} only after {@link #awaitReady}. */
-    MemberHandle launch(Release release) {
-        return launch(release, new JsonObject());
-    }
-
-    MemberHandle launch(Release release, JsonObject moreSettings) {
+    /** Starts a member with further JVM options. It is one of the {@link #members()} only after {@link #awaitReady}. */
+    MemberHandle launch(Release release, String... jvmOptions) {
         return launch(
                 release,
                 network == null ? "127.0.0.1:0" : network.address(started.size()) + ":" + GOSSIP_PORT,
                 ready.stream().map(MemberHandle::address).toList(),
-                moreSettings);
+                List.of(jvmOptions));
     }
 
     MemberHandle awaitReady(MemberHandle member) {
         Release release = Objects.requireNonNull(started.get(member));
-        assertThat(Release.of(member.version())).as("the release of %s", member).isEqualTo(release);
+        assertThat(member.version().equals(Release.PREVIOUS_VERSION))
+                .as("%s runs the previous release", member)
+                .isEqualTo(release != Release.CURRENT);
         ready.add(member);
         return member;
     }
 
-    private MemberHandle launch(Release release, String address, List<String> seeds, JsonObject moreSettings) {
+    private MemberHandle launch(Release release, String address, List<String> seeds, List<String> jvmOptions) {
         String memberName = "pod-" + (started.size() + 1);
         JsonObject settings = new JsonObject()
                 .put("cluster", clusterId)
@@ -135,11 +114,11 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 .put("peerPort", network == null ? 0 : PEER_PORT)
                 .put("seeds", new JsonArray(seeds))
                 .put("randomSeed", randomSeed)
-                .put("monitored", release == Release.CURRENT)
-                .mergeIn(commonSettings)
-                .mergeIn(moreSettings);
+                .put("monitored", release == Release.CURRENT);
         // Without the second option, a full collection leaves some garbage in place.
-        List<String> options = List.of("-Xmx" + heapMiB + "m", "-XX:MarkSweepAlwaysCompactCount=1");
+        List<String> options = new ArrayList<>(List.of("-Xmx" + heapMiB + "m", "-XX:MarkSweepAlwaysCompactCount=1"));
+        options.addAll(release.settings());
+        options.addAll(jvmOptions);
         List<String> java =
                 MemberJvm.command(options, release.classPath(), SessionProcess.class, List.of(settings.encode()));
         List<String> command = network == null ? java : network.at(started.size(), java);

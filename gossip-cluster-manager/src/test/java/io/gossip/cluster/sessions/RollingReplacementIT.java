@@ -4,6 +4,7 @@ package io.gossip.cluster.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.gossip.cluster.Release;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /**
  * The commands of a {@link MemberProgram} with web sessions.
  *
- * <p>It also runs with the jars of 0.2.0, so newer API is confined to {@link AcknowledgementProbe} and {@link WebShop}.
+ * <p>It also runs with the jars of the previous release, so internal API is confined to {@link AcknowledgementProbe} and {@link WebShop}.
  */
 public final class SessionProcess {
     private static final String MAP = "vertx-web.sessions";
@@ -34,7 +34,6 @@ public final class SessionProcess {
     private static final DeliveryOptions DELIVERY = new DeliveryOptions().setSendTimeout(120_000);
 
     private final Vertx vertx;
-    private final GossipClusterManager manager;
     private final GossipNode node;
     private final AsyncMap<String, Buffer> sessions;
     private final SessionValues values;
@@ -43,7 +42,6 @@ public final class SessionProcess {
     private SessionProcess(
             Vertx vertx, GossipClusterManager manager, AsyncMap<String, Buffer> sessions, JsonObject settings) {
         this.vertx = vertx;
-        this.manager = manager;
         this.sessions = sessions;
         node = Objects.requireNonNull(manager.node());
         values = new SessionValues(settings.getLong("randomSeed"));
@@ -77,21 +75,12 @@ public final class SessionProcess {
     }
 
     private static GossipNodeOptions options(JsonObject settings) {
-        GossipNodeOptions options = new GossipNodeOptions()
+        GossipNodeOptions options = GossipNodeOptions.ofProcess()
                 .setClusterId(settings.getString("cluster"))
                 .setNodeId(settings.getString("name"))
                 .setListenAddress(settings.getString("address"))
-                .setLifeLinePort(settings.getInteger("peerPort"));
+                .setPeerPort(settings.getInteger("peerPort"));
         settings.getJsonArray("seeds").forEach(seed -> options.addSeedNode(seed.toString()));
-        if (settings.containsKey("defaults")) {
-            options.setDefaults(settings.getString("defaults"));
-        }
-        if (settings.containsKey("operationTimeoutSeconds")) {
-            options.setOperationTimeout(Duration.ofSeconds(settings.getInteger("operationTimeoutSeconds")));
-        }
-        if (settings.containsKey("expectedMembers")) {
-            options.setExpectedMembers(settings.getInteger("expectedMembers")).setPhiThreshold(1_000);
-        }
         return options;
     }
 
@@ -113,17 +102,9 @@ public final class SessionProcess {
                         .map(Message::body);
             case "lagging" ->
                 Future.succeededFuture(JsonObject.of("members", new AcknowledgementProbe(node).laggingMembers()));
-            case "nodes" -> Future.succeededFuture(JsonObject.of("outcomes", new JsonArray(manager.getNodes())));
-            case "group" ->
-                node.group()
-                        .orElseThrow()
-                        .status()
-                        .map(status ->
-                                JsonObject.of("outcomes", new JsonArray(status.voters()), "trouble", status.trouble()));
             case "shop" ->
                 WebShop.deploy(vertx, node, WebShop.Store.valueOf(command.getString("store")))
                         .map(ports -> JsonObject.of("outcomes", new JsonArray(ports)));
-            case "close" -> vertx.close().map(new JsonObject());
             case "heap" -> vertx.executeBlocking(() -> JsonObject.of("bytes", heapAfterGc()));
             default -> throw new IllegalArgumentException("Unknown command: " + command);
         };

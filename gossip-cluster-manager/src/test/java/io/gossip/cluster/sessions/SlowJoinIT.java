@@ -3,6 +3,7 @@ package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.Release;
 import io.gossip.testkit.Network;
 import java.time.Duration;
 import java.util.ArrayList;

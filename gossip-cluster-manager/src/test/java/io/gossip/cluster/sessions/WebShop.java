@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A web application in a {@link SessionProcess}. With {@link Store#GENERIC}, it also runs with the jars of 0.5.0. */
+/** A web application in a {@link SessionProcess}. It also runs with the jars of the previous release. */
 final class WebShop extends VerticleBase {
     private static final int EVENT_LOOPS = 4;
 

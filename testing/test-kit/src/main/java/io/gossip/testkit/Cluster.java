@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The member processes of one test, and the directory of their logs. Closing it kills them.
@@ -16,9 +19,12 @@ import java.util.function.Function;
  * <p><b>Threads:</b> thread-safe.
  */
 public class Cluster<M extends ChildProcess> implements AutoCloseable {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
     private final String name;
     private final Path directory;
     private final List<M> members = new CopyOnWriteArrayList<>();
+    private @Nullable Path secretFile;
 
     /** Creates a new directory in {@code target/SUITE}. */
     public Cluster(String suite, String name) {
@@ -50,6 +56,23 @@ public class Cluster<M extends ChildProcess> implements AutoCloseable {
     /** Returns the directory of the logs. */
     public final Path directory() {
         return directory;
+    }
+
+    /** Returns a file with a random secret for all members, which they need beyond the loopback. The first call creates it. */
+    public final synchronized Path secretFile() {
+        if (secretFile == null) {
+            byte[] secret = new byte[32];
+            RANDOM.nextBytes(secret);
+            try {
+                // Only the owner can read a temporary file.
+                secretFile = Files.writeString(
+                        Files.createTempFile(directory.toAbsolutePath(), "secret-", ""),
+                        Base64.getEncoder().encodeToString(secret));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return secretFile;
     }
 
     /** Prints a line with the time of day, by which it can be matched with the members' logs. */
