@@ -42,6 +42,9 @@ use_work_dir() { # [DIRECTORY]
   trap 'end "${running[@]}" "${services[@]}" 2>/dev/null; rm -rf "$work_dir"' EXIT
 }
 
+# Beyond the loopback, a member needs a secret and an HTTP server needs a token. This writes either.
+create_credential() { (umask 077 && head -c 32 /dev/urandom | base64 >"$1"); } # FILE
+
 # A user other than root gets the privileges from a user namespace.
 choose_unshare() {
   unshare=(unshare --net --mount)

@@ -7,7 +7,7 @@ import io.vertx.core.Vertx;
 
 /**
  * A member that offers the service "reports" to {@link ServiceLoad}, on the port in its argument. A response takes 200 ms, so some
- * requests are open at each SIGTERM. It also compiles against release 0.8.0.
+ * requests are open at each SIGTERM. It also compiles against the previous release.
  */
 public class ServiceProvider {
     public static void main(String[] arguments) {
