@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.internal.inprocess.MessagingAdvertiser;
 import io.gossip.messaging.internal.peers.MessagingAdvertisement;
 import io.gossip.messaging.internal.vertx.Contexts;
 import io.gossip.transport.internal.vertx.PerVertx;
@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 final class Endpoints {
-    private final GossipService service;
+    private final MessagingAdvertiser service;
     private final Deque<AbstractMessagingEndpoint> open = new ArrayDeque<>();
     private volatile @Nullable String advertisement;
 
-    private Endpoints(GossipService service) {
+    private Endpoints(MessagingAdvertiser service) {
         this.service = service;
     }
 
     static Endpoints of(Vertx vertx, String addressPrefix) {
-        GossipService service = GossipService.create(vertx, addressPrefix);
+        MessagingAdvertiser service = MessagingAdvertiser.of(vertx, addressPrefix);
         return PerVertx.get(
                 vertx, Endpoints.class.getName() + "/" + addressPrefix, Endpoints.class, () -> new Endpoints(service));
     }
@@ -71,7 +71,6 @@ final class Endpoints {
     }
 
     /** Writes from different event loops can overtake each other, so one that has become outdated is followed by another. */
-    @SuppressWarnings("deprecation") // serveMessages is meant for this module
     private Future<Void> write() {
         String written = advertisement;
         return service.serveMessages(written)

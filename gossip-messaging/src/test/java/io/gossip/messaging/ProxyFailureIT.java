@@ -4,6 +4,7 @@ package io.gossip.messaging;
 import static io.gossip.messaging.MessagingCluster.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.eventbus.internal.inprocess.MessagingAdvertiser;
 import io.gossip.eventbus.GossipService;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
@@ -39,7 +40,6 @@ class ProxyFailureIT {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // serveMessages is meant for this module
     void disconnectsStalledReaderWithoutBlockingOthers() throws IOException {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         MessageProxy proxy =
@@ -51,7 +51,7 @@ class ProxyFailureIT {
         MessageNode a = cluster.start("a", behind);
         List<String> delivered = inbox(cluster.start("c", behind));
         cluster.gossip("deaf");
-        Waiting.result(GossipService.create(cluster.vertx, "deaf")
+        Waiting.result(MessagingAdvertiser.of(cluster.vertx, "deaf")
                 .serveMessages("{\"address\":\"127.0.0.1:1\",\"run\":5,\"proxies\":[\"" + proxy.address() + "\"]}"));
         cluster.awaitPeers(2);
         int count = 400;

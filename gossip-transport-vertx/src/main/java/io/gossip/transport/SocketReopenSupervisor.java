@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import java.util.Map;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.Effect.Purpose;
 import io.gossip.core.identity.GossipAddress;
@@ -52,7 +53,7 @@ final class SocketReopenSupervisor {
     private long sendFailures;
     private long engineFailures;
     private Optional<String> lastError = Optional.empty();
-    private volatile TransportHealth health = new TransportHealth(State.OPEN, 0, 0, 0, Optional.empty());
+    private volatile TransportHealth health = new TransportHealth(State.OPEN, 0, 0, 0, Optional.empty(), Map.of());
 
     /** Takes ownership of an open socket. {@code keyring} is null for a node without encryption. */
     SocketReopenSupervisor(
@@ -128,7 +129,7 @@ final class SocketReopenSupervisor {
     }
 
     private void publishHealth() {
-        health = new TransportHealth(state, reopens, sendFailures, engineFailures, lastError);
+        health = new TransportHealth(state, reopens, sendFailures, engineFailures, lastError, Map.of());
     }
 
     Future<Void> send(byte[] datagram, GossipAddress target, Purpose purpose) {

@@ -26,20 +26,6 @@ public record TransportHealth(
         refused = Map.copyOf(refused);
     }
 
-    /**
-     * Creates the health of a node without a secret.
-     *
-     * @param state the state of the socket
-     * @param reopens the number of times that a broken socket was replaced
-     * @param sendFailures the number of datagrams that could not be sent
-     * @param engineFailures the number of exceptions in the engine, each of which is a bug
-     * @param lastError a one-line description of the socket's latest failure; empty if there was none
-     */
-    public TransportHealth(
-            State state, long reopens, long sendFailures, long engineFailures, Optional<String> lastError) {
-        this(state, reopens, sendFailures, engineFailures, lastError, Map.of());
-    }
-
     TransportHealth withRejections(Map<String, Long> byReason) {
         return new TransportHealth(state, reopens, sendFailures, engineFailures, lastError, byReason);
     }

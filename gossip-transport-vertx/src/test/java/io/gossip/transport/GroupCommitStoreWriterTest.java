@@ -100,7 +100,7 @@ class GroupCommitStoreWriterTest {
         store.unblockAppends();
         Waiting.result(stored);
 
-        assertThat(writer.health()).isEqualTo(new StoreHealth(StoreHealth.State.STORING, 0, Optional.empty()));
+        assertThat(writer.health()).isEqualTo(new StoreHealth(StoreHealth.State.STORING, 0, Optional.empty(), 0, 0));
         assertThat(logger.lines)
                 .containsExactly(
                         "ERROR the store is not responding; the member keeps running, but a restart would lose new changes. Check the disk",

@@ -249,37 +249,6 @@ public final class Gossiper {
     }
 
     /**
-     * Returns whether the copy of a member's state is being fetched again after a reset or an eviction, and digests have not yet
-     * confirmed that all entries have arrived.
-     * Until then, a missing key may still exist at its owner. No effect reports the end.
-     *
-     * @param member the member; the result is false if it is unknown
-     */
-    public boolean isRefilling(NodeIdentity member) {
-        return members.transfers.isRefilling(member);
-    }
-
-    /**
-     * Returns whether no key of a member has arrived, and it has responded to none of several requests. It may then have keys, and may be
-     * live all the same, because heartbeats cross a link that works in only one direction. No effect reports a change.
-     *
-     * @param member the member; the result is false if it is unknown
-     */
-    public boolean isUnanswered(NodeIdentity member) {
-        return members.transfers.find(member).filter(KeyTransfer::isUnanswered).isPresent();
-    }
-
-    /**
-     * Returns whether the first transfer of a member's keys is unfinished: its copy has never reached the version that digests show.
-     * Until then, a missing key may exist at its owner. No effect reports the end.
-     *
-     * @param member the member; the result is false if it is unknown
-     */
-    public boolean isInTransit(NodeIdentity member) {
-        return members.transfers.find(member).filter(KeyTransfer::isInTransit).isPresent();
-    }
-
-    /**
      * Returns the time since the heartbeat of a member last rose, as the failure detector counts it.
      *
      * @param member the member

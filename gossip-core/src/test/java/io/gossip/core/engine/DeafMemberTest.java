@@ -3,6 +3,8 @@ package io.gossip.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.internal.table.Copy;
+import io.gossip.core.internal.table.Copies;
 import io.gossip.core.event.ClusterEvent;
 import java.time.Duration;
 import java.util.Map;
@@ -54,17 +56,17 @@ class DeafMemberTest {
         VirtualCluster.Node deaf = start("deaf", 3, protocol);
         for (int round = 0; round < 30; round++) {
             cluster.run(rounds(1));
-            assertThat(a.engine.isUnanswered(keyless.identity())).isFalse();
+            assertThat(a.with(Copies::of).copy(keyless.identity())).isNotEqualTo(Copy.UNANSWERED);
         }
         assertThat(keyless.with(access -> access.node(keyless.identity()))
                         .orElseThrow()
                         .entries())
                 .isEmpty();
-        assertThat(a.engine.isUnanswered(deaf.identity())).isTrue();
+        assertThat(a.with(Copies::of).copy(deaf.identity())).isEqualTo(Copy.UNANSWERED);
 
         cluster.links((from, to) -> true);
 
-        cluster.runUntil(() -> !a.engine.isUnanswered(deaf.identity()), rounds(4));
+        cluster.runUntil(() -> a.with(Copies::of).copy(deaf.identity()) != Copy.UNANSWERED, rounds(4));
     }
 
     @Test

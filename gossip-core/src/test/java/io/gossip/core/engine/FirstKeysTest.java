@@ -3,6 +3,8 @@ package io.gossip.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.internal.table.Copy;
+import io.gossip.core.internal.table.Copies;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
@@ -56,10 +58,11 @@ class FirstKeysTest {
         VirtualCluster.Node reader = start(3, 0, protocol, 2);
         stepUntil(() -> copied(reader, owner) > 0);
         assertThat(copied(relay, owner)).isLessThan(KEYS / 2);
-        assertThat(reader.engine.isInTransit(owner.identity())).isTrue();
+        Copies copies = reader.with(Copies::of);
+        assertThat(copies.copy(owner.identity())).isEqualTo(Copy.FILLING);
 
         cluster.links((from, to) -> !from.equals(relay.address));
-        stepUntil(() -> !reader.engine.isInTransit(owner.identity()));
+        stepUntil(() -> copies.copy(owner.identity()) != Copy.FILLING);
 
         assertThat(copied(reader, owner)).isEqualTo(KEYS);
     }

@@ -99,19 +99,6 @@ public final class LawBook {
     private final int maxMembers;
 
     /**
-     * Creates the checker for one run, without scoped waivers.
-     *
-     * @param members the number of members, which are numbered from 1
-     * @param watchEvery the distance between watched members: 1 watches all, 2 every second one
-     * @param datagramBytes the maximum datagram size, in bytes
-     * @param maxMembers the maximum number of members that a member may list
-     * @param waived the names of the invariants that are waived for the whole run
-     */
-    public LawBook(int members, int watchEvery, int datagramBytes, int maxMembers, Set<String> waived) {
-        this(members, watchEvery, datagramBytes, maxMembers, waived, Set.of());
-    }
-
-    /**
      * Creates the checker for one run. Scoped waivers need calls to {@link #receiving}, {@link #received} and {@link #reviewWaivers}.
      *
      * @param members the number of members, which are numbered from 1

@@ -46,36 +46,6 @@ public record RunResult(
         spreads = List.copyOf(spreads);
     }
 
-    /** Creates a result without waiver usage. */
-    public RunResult(
-            Scenario scenario,
-            List<Violation> violations,
-            long violationCount,
-            long excusedCount,
-            String fingerprint,
-            Totals totals,
-            double virtualSeconds,
-            OptionalDouble convergedSeconds,
-            List<Double> detectionSeconds,
-            List<Accusation> accusations,
-            List<Spread> spreads,
-            Series series) {
-        this(
-                scenario,
-                violations,
-                violationCount,
-                excusedCount,
-                fingerprint,
-                totals,
-                virtualSeconds,
-                convergedSeconds,
-                detectionSeconds,
-                accusations,
-                spreads,
-                series,
-                RunWaiverTotals.NONE);
-    }
-
     /** {@return whether all invariants held} */
     public boolean passed() {
         return violationCount == 0;

@@ -28,15 +28,6 @@ public final class DetectionStudy {
     private final DetectionPlan plan;
     private final ProtocolVersion protocol;
 
-    /**
-     * Creates a study that uses protocol version 0.
-     *
-     * @param plan the combinations to measure
-     */
-    public DetectionStudy(DetectionPlan plan) {
-        this(plan, ProtocolVersion.V0);
-    }
-
     /** Creates a study whose members start handshakes with the given protocol version. */
     public DetectionStudy(DetectionPlan plan, ProtocolVersion protocol) {
         this.plan = plan;

@@ -3,6 +3,7 @@ package io.gossip.simulator.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.detection.DetectorSettings;
 import io.gossip.simulator.law.LawBook;
 import io.gossip.simulator.law.Violation;
 import io.gossip.simulator.run.RunResult;
@@ -59,7 +60,7 @@ class ExplorerTest {
     }
 
     private static void explore(long first, long count) {
-        Explorer.Outcome outcome = new Explorer(seed -> {}).explore(first, count, () -> true);
+        Explorer.Outcome outcome = new Explorer(seed -> {}, DetectorSettings.DEFAULT_RULE).explore(first, count, () -> true);
 
         assertThat(outcome.found().map(ExplorerTest::text)).isEmpty();
         assertThat(outcome.scenarios()).isEqualTo(count);

@@ -166,7 +166,7 @@ class InvariantViolationTest {
 
     @Test
     void reportsMoreListedMembersThanTheLimit() {
-        LawBook limited = new LawBook(1, 1, DATAGRAM_BYTES, 0, Set.of());
+        LawBook limited = new LawBook(1, 1, DATAGRAM_BYTES, 0, Set.of(), Set.of());
 
         limited.sampled(1, snapshot(), stats(Map.of()));
 

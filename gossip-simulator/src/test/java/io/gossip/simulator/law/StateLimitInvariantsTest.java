@@ -36,7 +36,7 @@ class StateLimitInvariantsTest {
     private static final ClusterEvent FETCH =
             new ClusterEvent.KeysChanged(OTHER, false, 1, 0, List.of(KeyChange.of(ENTRY)));
 
-    private final LawBook invariants = new LawBook(2, 1, 65_507, 10, Set.of());
+    private final LawBook invariants = new LawBook(2, 1, 65_507, 10, Set.of(), Set.of());
 
     @Test
     void acceptsAnEvictionOfADeadMemberAndItsReturn() {

@@ -15,17 +15,6 @@ import java.util.Optional;
  */
 public record StoreHealth(
         State state, long failures, Optional<String> lastError, long waitingBytes, long refusedWrites) {
-    /**
-     * Creates the health of a store without a backlog.
-     *
-     * @param state the state of the store
-     * @param failures the number of failed attempts to store
-     * @param lastError a one-line description of the latest failure; empty if there was none
-     */
-    public StoreHealth(State state, long failures, Optional<String> lastError) {
-        this(state, failures, lastError, 0, 0);
-    }
-
     /** The state of a store. */
     public enum State {
         /** The node has no store, so nothing survives a restart. */

@@ -203,7 +203,7 @@ class FindingsIT {
                         "protocolVersion",
                         ProtocolVersion.V0,
                         "store",
-                        new StoreHealth(StoreHealth.State.FAILING, 1, Optional.of("No space left on device")),
+                        new StoreHealth(StoreHealth.State.FAILING, 1, Optional.of("No space left on device"), 0, 0),
                         "readiness",
                         new Readiness(false, "no peer has responded yet"),
                         "vitals",

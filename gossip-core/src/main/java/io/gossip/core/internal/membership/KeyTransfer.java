@@ -65,11 +65,11 @@ public final class KeyTransfer {
         return node.isComplete() ? Copy.WHOLE : Copy.TRUNCATED;
     }
 
-    public boolean isUnanswered() {
+    private boolean isUnanswered() {
         return isUnheard() && requests == MIN_REQUESTS;
     }
 
-    public boolean isInTransit() {
+    private boolean isInTransit() {
         return isFirst && node.isComplete() && isBelow(node.maxVersion(), target);
     }
 

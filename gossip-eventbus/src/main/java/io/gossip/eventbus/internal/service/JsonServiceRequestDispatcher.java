@@ -41,7 +41,6 @@ public final class JsonServiceRequestDispatcher {
             "gossip",
             "remove",
             "serveHttp",
-            "serveMessages",
             "leave");
 
     private static final long DEFAULT_AWAIT_TIMEOUT_MILLIS = 5_000;
@@ -99,7 +98,6 @@ public final class JsonServiceRequestDispatcher {
         throw new AssertionError("a reply of " + reply.getClass() + " has no JSON form; please report this bug");
     }
 
-    @SuppressWarnings("deprecation") // serveMessages
     private Future<?> perform(String action, JsonRequestBody request) {
         return switch (action) {
             case "snapshot" -> member.snapshot();
@@ -130,7 +128,6 @@ public final class JsonServiceRequestDispatcher {
                                 ? member.remove(request.identity("node"))
                                 : member.removeByNodeId(request.textOrNull("node_id")));
             case "serveHttp" -> done(member.serveHttp(httpAddress(request.textOrNull("address"))));
-            case "serveMessages" -> done(member.serveMessages(request.textOrNull("advertisement")));
             case "leave" -> done(member.leave());
             default ->
                 throw ReplyExceptionFactory.badRequest(

@@ -82,7 +82,7 @@ public final class GroupCommitStoreWriter {
     private Optional<String> lastError = Optional.empty();
     private long refusedWrites;
     private volatile @Nullable Long overdueSinceNanos;
-    private volatile StoreHealth health = new StoreHealth(State.STORING, 0, Optional.empty());
+    private volatile StoreHealth health = new StoreHealth(State.STORING, 0, Optional.empty(), 0, 0);
 
     public GroupCommitStoreWriter(NodeEventLoopContext context, MemberStore store, Logger logger, Limits limits) {
         this.context = context;
