@@ -129,7 +129,7 @@ final class DoctorIT {
     void failsIfTheMemberCannotListItsProblems() {
         int port = LocalNode.await(vertx.createHttpServer()
                         .requestHandler(request -> request.response()
-                                .setStatusCode(request.path().equals("/api/v1/problems") ? 503 : 404)
+                                .setStatusCode(request.path().equals("/api/v1/findings") ? 503 : 404)
                                 .end())
                         .listen(0, "127.0.0.1"))
                 .actualPort();

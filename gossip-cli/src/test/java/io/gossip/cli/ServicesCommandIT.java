@@ -104,7 +104,7 @@ final class ServicesCommandIT {
     }
 
     @Test
-    void explainsAMemberWithoutTheRoute() {
+    void explainsAServerWithoutTheRoute() {
         int port = LocalNode.await(vertx.createHttpServer()
                         .requestHandler(
                                 request -> request.response().setStatusCode(404).end())
@@ -114,6 +114,6 @@ final class ServicesCommandIT {
         CommandResult run = CommandResult.of("services", "--timeout=60s", "--url=127.0.0.1:" + port);
 
         assertThat(run.status()).isOne();
-        assertThat(run.err()).contains("0.8.0 or later");
+        assertThat(run.err()).contains("HTTP status 404", "Check that --url points to a running gossip member");
     }
 }

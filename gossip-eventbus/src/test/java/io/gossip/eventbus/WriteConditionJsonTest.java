@@ -11,23 +11,18 @@ import org.junit.jupiter.api.Test;
 
 class WriteConditionJsonTest {
     @Test
-    void readsTheConditionThatItWrote() {
-        for (WriteCondition condition : List.of(
-                WriteCondition.NONE,
-                WriteCondition.absent(),
-                WriteCondition.present(),
-                new WriteCondition(0L, Set.of(), Set.of()),
-                new WriteCondition(-1L, Set.of(1L, Long.MIN_VALUE), Set.of(3L, -2L)))) {
-            JsonObject received =
-                    new JsonObject(JsonFieldCodec.condition(condition).encode());
-
-            assertThat(JsonFieldCodec.condition(received)).isEqualTo(condition);
-        }
+    void readsEveryFormOfACondition() {
+        assertThat(read("{}")).isEqualTo(WriteCondition.NONE);
+        assertThat(read("{'if_version_in':[0]}")).isEqualTo(WriteCondition.absent());
+        assertThat(read("{'if_version_not_in':[0]}")).isEqualTo(WriteCondition.present());
+        assertThat(read("{'if_generation':0,'if_version_in':[]}")).isEqualTo(new WriteCondition(0L, Set.of(), Set.of()));
+        assertThat(read("{'if_generation':18446744073709551615,'if_version_in':[1,9223372036854775808],"
+                + "'if_version_not_in':[3,18446744073709551614]}"))
+                .isEqualTo(new WriteCondition(-1L, Set.of(1L, Long.MIN_VALUE), Set.of(3L, -2L)));
     }
 
-    @Test
-    void writesNoFieldsWithoutACondition() {
-        assertThat(JsonFieldCodec.condition(WriteCondition.NONE).fieldNames()).isEmpty();
+    private static WriteCondition read(String json) {
+        return JsonFieldCodec.condition(new JsonObject(json.replace('\'', '"')));
     }
 
     @Test

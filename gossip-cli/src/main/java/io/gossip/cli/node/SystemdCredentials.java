@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Warns about tokens that systemd passes with {@code LoadCredential=}, as the manual of release 0.3.0 advised.
+ * Warns about tokens that systemd passes with {@code LoadCredential=}.
  *
  * <p>Both ways in which that fails are silent. A credential is a copy from the start of the service, so a revoked token
  * stays valid. And systemd before 251 drops a variable that contains {@code %d}, so the member requires no token.

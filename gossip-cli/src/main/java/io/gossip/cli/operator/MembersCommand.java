@@ -81,8 +81,9 @@ public final class MembersCommand extends AbstractHttpApiCommand {
     /** A member lists the members before it lists offers, which takes a complete view. */
     private Set<JsonNode> offering(NodeHttpClient node, String name) {
         try {
-            return node.find(ServicesCommand.OFFERS, Map.of("service", name)).stream()
-                    .flatMap(response -> response.path("offers").valueStream())
+            return node.get(ServicesCommand.OFFERS, Map.of("service", name))
+                    .path("offers")
+                    .valueStream()
                     .map(offer -> offer.path("id"))
                     .collect(Collectors.toSet());
         } catch (CommandException unavailable) {

@@ -212,7 +212,7 @@ public final class RaftGroupCommand {
                             parameters("node_id", nodeId, "allow_empty", String.valueOf(allowEmpty), "from", file));
             String own = response.json().path("data_kept").asBoolean() ? "with its maps and counters" : "empty";
             String data = file == null ? own : "from " + TextTable.visible(file);
-            JsonNode backup = response.json().path("backup"); // 0.5.0 does not send it
+            JsonNode backup = response.json().path("backup");
             show(
                     response,
                     "restarted the Raft group on " + TextTable.visible(nodeId) + ", " + data + "\n" + origin(backup));

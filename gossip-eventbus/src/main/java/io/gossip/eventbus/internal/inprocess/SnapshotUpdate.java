@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A notification of a new snapshot, which is passed to readers by reference.
  *
- * @param member the source, compared by identity: an {@link InProcessSnapshotPublisher}, or the synchronizer of
- *     a view that follows an external member
+ * @param member the {@link InProcessSnapshotPublisher} that is its source, compared by identity
  * @param picture the new snapshot
  * @param publication the publication that led to it, or null if it does not follow from the previous snapshot
  * @param refilling the members whose keys may still be on their way after a reset. An update without a new snapshot removes some

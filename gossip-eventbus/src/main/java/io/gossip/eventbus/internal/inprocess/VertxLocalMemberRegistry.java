@@ -51,11 +51,6 @@ public final class VertxLocalMemberRegistry {
         members(vertx).removeIfPresent(member.prefix(), member);
     }
 
-    /** Returns whether a member has the prefix, even if it is starting or has left. */
-    public static boolean isClaimed(Vertx vertx, GossipAddresses addresses) {
-        return members(vertx).containsKey(addresses.prefix());
-    }
-
     /** Returns the service of the member with a prefix, even if it has left, or empty if there is none. */
     public static Optional<GossipService> service(Vertx vertx, GossipAddresses addresses) {
         return find(vertx, addresses).map(LocalMemberRegistryEntry::service);

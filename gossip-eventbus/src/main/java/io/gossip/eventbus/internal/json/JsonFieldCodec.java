@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Writes and reads common JSON values, such as unsigned numbers, identities and entries. Read errors name the field.
  */
 public final class JsonFieldCodec {
-    public static final String UNCONFIRMED = "unconfirmed";
+    private static final String UNCONFIRMED = "unconfirmed";
 
     private static final String IF_GENERATION = "if_generation";
     private static final String IF_VERSION_IN = "if_version_in";
@@ -40,12 +40,6 @@ public final class JsonFieldCodec {
 
     public static long unsigned(JsonObject json, String field) {
         return unsigned(json.getValue(field), "the JSON field \"" + field + "\" must be");
-    }
-
-    private static JsonArray unsignedSet(Set<Long> values) {
-        JsonArray array = new JsonArray();
-        values.stream().sorted(Long::compareUnsigned).forEach(value -> array.add(unsigned(value)));
-        return array;
     }
 
     private static Set<Long> unsignedSet(JsonObject json, String field) {
@@ -154,23 +148,6 @@ public final class JsonFieldCodec {
     public static KeyMutation entry(JsonObject json) {
         return new KeyMutation(
                 text(json, "key"), text(json, "value"), unsigned(json, "version"), status(text(json, "status")));
-    }
-
-    /** Writes the fields of a request that express a write condition. Parts that restrict nothing are omitted. */
-    public static JsonObject condition(WriteCondition condition) {
-        JsonObject json = new JsonObject();
-        Long generation = condition.generation();
-        if (generation != null) {
-            json.put(IF_GENERATION, unsigned(generation));
-        }
-        Set<Long> versions = condition.versions();
-        if (versions != null) {
-            json.put(IF_VERSION_IN, unsignedSet(versions));
-        }
-        if (!condition.otherVersions().isEmpty()) {
-            json.put(IF_VERSION_NOT_IN, unsignedSet(condition.otherVersions()));
-        }
-        return json;
     }
 
     /** Reads the write condition of a request. A field that is absent or null restricts nothing. */

@@ -156,11 +156,6 @@ public record Facts(
                     status.fault(),
                     status.listing().registered());
         }
-
-        /** {@return the key {@code service} of a member, for a release that reports no states} */
-        public static Offer registered(String service, Optional<String> shard, boolean isLive) {
-            return new Offer(service, shard, isLive ? OfferState.READY : OfferState.DEAD, "", !isLive, true);
-        }
     }
 
     /** {@return the voters that are live} One that was restarted without its data is not listed by its node id, so it does not count. */

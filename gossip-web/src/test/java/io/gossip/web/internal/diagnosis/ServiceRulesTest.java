@@ -108,7 +108,7 @@ class ServiceRulesTest {
     @Test
     void notesAnOfferThatSharesItsNameWithTheDefaultService() {
         Offer real = offer("api_gateway", "ready");
-        Offer sidecar = Offer.registered("api_gateway", Optional.empty(), true);
+        Offer sidecar = new Offer("api_gateway", Optional.empty(), OfferState.READY, "", false, true);
 
         assertThat(findings(real, real)).isEmpty();
         assertThat(findings(sidecar, sidecar)).isEmpty();
