@@ -191,7 +191,7 @@ final class AddressSelectionRules {
     }
 
     /**
-     * Takes the route to the first seed, as running members of earlier releases have done. The default route also leads
+     * Takes the route to the first seed. The default route also leads
      * to outdated addresses, so it yields to a specific route of the same IP version.
      */
     private Optional<Route> bestRoute(List<Route> all) {

@@ -47,11 +47,6 @@ final class ForeignClusterGuard {
     /** A probe can cost its receiver a full datagram, and a dead member's address is contacted for a day. */
     private static final long PAUSE_NANOS = 60_000_000_000L;
 
-    /** A SYN in return is sent right after the response. */
-    private static final long SYN_IN_RETURN_NANOS = 200_000_000;
-
-    private static final long ROUND_TRIP_NANOS = 1_000_000_000;
-
     /** The decision about a received digest. */
     enum Verdict {
         /** Process it. */
@@ -77,12 +72,10 @@ final class ForeignClusterGuard {
 
         long invitedNanos;
         long pausedNanos;
-        long synInReturnNanos;
 
         Contact(long nowNanos) {
             invitedNanos = nowNanos;
             pausedNanos = nowNanos;
-            synInReturnNanos = nowNanos;
         }
     }
 
@@ -150,10 +143,6 @@ final class ForeignClusterGuard {
         boolean isDue =
                 members.trust.isSeed(target) || contact.skipsPauseOnce || !isBefore(nowNanos, contact.pausedNanos);
         contact.skipsPauseOnce = false;
-        if (isDue && contact.wasPaused) {
-            // The response may be lost or overtaken, and the probes go on for a day.
-            contact.synInReturnNanos = nowNanos + ROUND_TRIP_NANOS;
-        }
         return isDue;
     }
 
@@ -162,12 +151,6 @@ final class ForeignClusterGuard {
         if (isRelated(digest, resolved, source) || (digest.size() > 0 && isCurrentSeed(source, nowNanos))) {
             contacts.remove(source);
             return Verdict.ACCEPT;
-        }
-        // Releases up to 0.3.0 send a SYN in return even for a probe, and would learn from the response to it.
-        Contact contact = contacts.get(source);
-        if (contact != null && isBefore(nowNanos, contact.synInReturnNanos)) {
-            contact.synInReturnNanos = nowNanos;
-            return Verdict.DROP;
         }
         // A partial digest may omit the predecessor. A joining node sends a whole one.
         boolean isWhole = resolved == null || resolved.isWhole();
@@ -217,7 +200,6 @@ final class ForeignClusterGuard {
 
     private Verdict reject(GossipAddress source, long nowNanos) {
         Contact contact = contact(source, nowNanos);
-        contact.synInReturnNanos = nowNanos + SYN_IN_RETURN_NANOS;
         doubt(source);
         if (isBefore(nowNanos, contact.pausedNanos)) {
             return Verdict.DROP;

@@ -64,13 +64,13 @@ public final class ReservedKeys {
     /** Present, with an empty value, at a lite member. It is written at the start, and never changes. */
     public static final String LITE = PREFIX + "lite";
 
-    /** Replaces {@link #BUS} at a lite member, so that releases up to 0.4.0 do not take it for a replica of the maps. */
+    /** Replaces {@link #BUS} at a lite member, which has no replica of the maps. */
     public static final String BUS_LITE = BUS + "-lite";
 
     /** The TCP port of a member's Raft traffic, followed by a space, its Raft group and its role in that group. */
     public static final String GROUP = PREFIX + "group";
 
-    /** Replaces {@link #GROUP} at a lite member, so that releases up to 0.4.0 do not ask it to vote. */
+    /** Replaces {@link #GROUP} at a lite member, which never votes. */
     public static final String GROUP_CLIENT = GROUP + "-client";
 
     /** The prefix of a member's state for each cluster singleton that it has deployed. The name of the singleton follows. */

@@ -290,7 +290,7 @@ class EagerPushTest {
 
     @Test
     void skipsNeighboursThatDoNotForward() {
-        // Every second member has no eager push, like older releases.
+        // Every second member has no eager push, like a Rust member.
         for (int port = 1; port <= 20; port++) {
             start(port, port % 2 == 0 ? EagerPushTest::pushing : settings -> settings);
         }

@@ -251,9 +251,9 @@ class ForeignClusterTest {
         cluster.runUntil(() -> knows(a3, "a1"), Duration.ofMillis(10));
     }
 
-    /** Rust members and releases up to 0.3.0 send their whole digest, and accept any response. */
+    /** Rust members send their whole digest, and accept any response. */
     @Test
-    void restartedSeedLearnsOfAnOlderMemberAtTheFirstContact() {
+    void restartedSeedLearnsOfARustMemberAtTheFirstContact() {
         Node seed = start("a3", 2);
         rounds(20);
         VirtualCluster.ScriptedPeer older = cluster.scriptedPeer(1);

@@ -179,7 +179,7 @@ public final class ScenarioBuilder {
         return this;
     }
 
-    /** Sets the members that behave like the first release, which has no eager push. The default is none. */
+    /** Sets the members without eager push, quick start, the life line and protocol V2. The default is none. */
     public ScenarioBuilder older(MemberSet value) {
         engine.older = value;
         return this;

@@ -43,19 +43,18 @@ public final class PendingKeys {
                 || member.announces(ReservedKeys.GROUP_CLIENT)) {
             return false;
         }
-        Capabilities capabilities = member.announced(Capabilities.KEY);
-        // Every release that has RESUME shows its group by a capability, so its other keys do not matter.
-        boolean areExpected = capabilities.contains(RaftGroupMembershipAnnouncement.CAPABILITY)
-                || (isBehind(member) && !capabilities.contains(Member.RESUME));
-        if (!areExpected && member.hasCapabilities()) {
+        // The capabilities of a member show whether it has a group, so its other keys do not matter.
+        boolean hasGroup = member.announced(Capabilities.KEY).contains(RaftGroupMembershipAnnouncement.CAPABILITY);
+        if (!hasGroup && member.hasCapabilities()) {
             return false;
         }
+        boolean areExpected = hasGroup || isBehind(member);
         long limitMillis = areExpected && member.isLive() ? LONG_WAIT_MILLIS : SHORT_WAIT_MILLIS;
         return nowNanos - member.changedAtNanos() < TimeUnit.MILLISECONDS.toNanos(limitMillis);
     }
 
     /**
-     * A node announces its port once, just after its first capabilities. A voter rewrites those, so they arrive after the port, even
+     * Judges a member without capabilities. A node announces its port once, just after its first capabilities. A voter rewrites those, so they arrive after the port, even
      * if a relay that was behind has made the copy look whole.
      *
      * <p>Otherwise a first transfer counts only until its first key, because a Rust member must not delay a bootstrap for long. A node
@@ -63,9 +62,7 @@ public final class PendingKeys {
      */
     private static boolean isBehind(Member member) {
         Copy copy = member.copy();
-        boolean lacksCapabilities = !member.hasCapabilities()
-                && (member.announces(ReservedKeys.LIFE_LINE) || member.announces(ReservedKeys.PEER_PORT));
-        return lacksCapabilities
+        return member.announces(ReservedKeys.LIFE_LINE) || member.announces(ReservedKeys.PEER_PORT)
                 || copy.isRefilling()
                 || copy == Copy.UNANSWERED
                 || (copy == Copy.FILLING && !member.hasSentKeys());

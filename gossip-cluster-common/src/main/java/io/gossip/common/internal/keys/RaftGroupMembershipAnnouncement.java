@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *     group yet
  */
 public record RaftGroupMembershipAnnouncement(int port, String text) {
-    /** The capability that a member announces just before its group, unless its release is older than the capability. */
+    /** The capability that a member announces just before its group. */
     public static final String CAPABILITY = "raft-v2";
 
     /** The suffix of the text for a voter that is not the leader. */
@@ -25,7 +25,7 @@ public record RaftGroupMembershipAnnouncement(int port, String text) {
 
     /**
      * The key in which a member announces the rivals that its group supersedes: the name of the group, and then theirs,
-     * separated by spaces. It is a key of its own, because 0.2.0 and 0.3.0 reject any addition to this value.
+     * separated by spaces.
      */
     public static final String SUPERSEDES_KEY = ReservedKeys.GROUP + "-supersedes";
 

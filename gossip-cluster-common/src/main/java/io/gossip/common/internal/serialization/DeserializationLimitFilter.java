@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * each one takes at least a byte.
  */
 final class DeserializationLimitFilter implements ObjectInputFilter {
-    /** Keeps reading far from a stack overflow. Members of release 0.2.0 have the same limit. */
+    /** Keeps reading far from a stack overflow. All members must have the same limit, or they could not read each other's values. */
     static final int MAX_DEPTH = 64;
 
     /** Hash tables announce their capacity as an array, and have more slots than entries. */

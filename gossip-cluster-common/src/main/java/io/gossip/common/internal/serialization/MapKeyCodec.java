@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Converts the keys of shared maps to and from the text form, which identifies an entry.
  *
  * <p>Equal objects can serialize differently. A {@code HashSet}, for example, writes its capacity, which deserialization changes,
- * so a key returned by {@code keys()} would not find its own entry. A canonical form would hide entries from members of release
- * 0.2.0. Instead, such a key object is associated with the text that it was read from, for as long as it is reachable and unchanged.
+ * so a key returned by {@code keys()} would not find its own entry. A canonical form would hide the entries that are
+ * already stored. Instead, such a key object is associated with the text that it was read from, for as long as it is reachable and unchanged.
  *
  * <p><b>Threads:</b> thread-safe.
  */

@@ -14,7 +14,7 @@ import java.util.Objects;
 
 /**
  * Serializes the keys and values of shared maps. There is a binary form and a text form, and both start with a letter for the kind
- * of object. The text form is that of release 0.2.0 and must not change.
+ * of object. The text form is stored in Raft logs and backups, so it must not change.
  *
  * <pre>
  * kind                    binary form                          text form

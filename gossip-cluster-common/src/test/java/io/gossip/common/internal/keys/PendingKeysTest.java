@@ -40,7 +40,7 @@ class PendingKeysTest {
             live,    life-line=1 can=push,       FILLING,     0
             live,    can=resume,                 FILLING,     0
             live,    zone=a,            FILLING_AFTER_RESET, 30
-            live,    can=push,                   REFILLING,  30
+            live,    can=push,                   REFILLING,   0
             live,    can=raft-v2,                WHOLE,      30
             live,    can=raft-v2 group=1,        REFILLING,   0
             live,    can=raft-v2 group-client=1, REFILLING,   0

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * for it.
  *
  * @param members the number of data members that the writer sees on the bus, including itself and the joining members
- * @param liteMembers the same for lite members. Releases up to 0.4.0 do not see those, and take this field for a hash
+ * @param liteMembers the same for lite members
  * @param joiningHashes hashes of the joining members' node ids, which keep the value short when hundreds start together
  */
 public record JoinAcknowledgement(int members, int liteMembers, List<String> joiningHashes) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * accepts writes. An ordinary close may begin at any time, and has a time limit of its own.
  *
  * <p>The member first tells the others that it is nobody's heir, so that members that all exit do not wait for each other. The
- * handovers use the messages of a close, which earlier releases understand.
+ * handovers use the messages of a close.
  *
  * <p><b>Threads:</b> every step runs on the node's event loop, because {@code System.exit} may block any of the application's.
  */

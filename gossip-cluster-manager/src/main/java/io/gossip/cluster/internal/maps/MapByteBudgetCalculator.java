@@ -10,7 +10,7 @@ public final class MapByteBudgetCalculator {
 
     private MapByteBudgetCalculator() {}
 
-    /** {@return {@code max-map-bytes}} The default is never below the limit that release 0.2 applied to the maps. */
+    /** {@return {@code max-map-bytes}} The default is never below {@code max-state-bytes}. */
     public static long mapBytes(GossipNodeOptions options, long heapBytes) {
         Long configured = options.getMaxMapBytes();
         return configured != null

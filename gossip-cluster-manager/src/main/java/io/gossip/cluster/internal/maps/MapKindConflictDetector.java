@@ -91,9 +91,7 @@ public final class MapKindConflictDetector {
         for (MemberEvent event : events) {
             isRelevant |= event.concerns(
                     EventBusReservedKeys.nodeKey(event.member()),
-                    CONSISTENT_KEY,
-                    ReservedKeys.GROUP,
-                    ReservedKeys.GONE);
+                    CONSISTENT_KEY, ReservedKeys.GONE);
             if (event instanceof MemberEvent.Removed) {
                 eventualMaps.remove(event.member());
             } else if (event instanceof MemberEvent.KeysChanged keys) {
@@ -126,10 +124,8 @@ public final class MapKindConflictDetector {
             if (member.isLive() && !member.isLite()) {
                 eventual.forEach(name -> listed.putIfAbsent(name, nodeId));
             }
-            if (member.announces(CONSISTENT_KEY) || member.announces(ReservedKeys.GROUP)) {
-                // Release 0.2 announces only its part in the group, so assume the default list for it.
-                boolean isListKnown = member.announces(CONSISTENT_KEY) || !eventual.isEmpty();
-                Set<String> names = isListKnown ? Set.copyOf(eventual) : Set.of(WEB_SESSIONS);
+            if (member.announces(CONSISTENT_KEY)) {
+ Set<String> names = Set.copyOf(eventual);
                 consistent.add(
                         member.isLive() ? 0 : consistent.size(), new ConsistentMember(nodeId, member.isLive(), names));
             }

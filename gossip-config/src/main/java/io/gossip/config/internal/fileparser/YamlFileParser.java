@@ -29,7 +29,7 @@ final class YamlFileParser {
 
     /**
      * Jackson ignores a tag that it does not know, so {@code !ENV NAME} becomes the text {@code NAME}. That is no error,
-     * because releases have accepted tags, and {@code !duration 5s} gives the intended value.
+     * because {@code !duration 5s} gives the intended value.
      */
     private static void warnAboutTags(YAMLFactory factory, String text, ParsedConfigFileBuilder content)
             throws IOException {

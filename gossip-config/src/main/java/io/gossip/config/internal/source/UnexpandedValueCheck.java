@@ -46,7 +46,7 @@ final class UnexpandedValueCheck {
                 : Optional.empty();
     }
 
-    /** Earlier releases accepted a tilde beside a backslash. If such a path exists, it may hold data, and so stays valid. */
+    /** Finds a tilde beside a backslash. If such a path exists, it may hold data, and so is valid. */
     private static boolean hasWindowsTilde(ConfigKey key, String value) {
         return key.type() instanceof PathType
                 && !HOME.matcher(value).find()

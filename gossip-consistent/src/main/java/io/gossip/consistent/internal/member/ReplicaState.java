@@ -22,7 +22,7 @@ sealed interface ReplicaState {
     /**
      * The replica waits for an operator's choice between its group and a rival.
      *
-     * @param rival its own group if its log is an older copy. That is stored like a rival, so 0.5.0 parks the replica too
+     * @param rival its own group if its log is an older copy. That is stored like a rival
      */
     record Parked(RaftReplicaServer server, String rival) implements ReplicaState {}
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * while this one's predecessor is being replaced. Not thread-safe.
  *
  * <p>Gossip takes seconds to notice a voter that has lost power, so the member probes the voters itself, with a request
- * that every release answers. A new voter also waits until its silent predecessor is removed: with four voters, the group
+ * that has no effect. A new voter also waits until its silent predecessor is removed: with four voters, the group
  * would not survive a second failure.
  *
  * <p>A patient roll call, on which the member's readiness depends, also waits without a leader while silent voters can restore the

@@ -67,20 +67,17 @@ public sealed interface ConsistentDataMessage {
         RETRY(1),
         /**
          * The session has ended. This attempt had no effect, but an earlier one may have had one. A leader that knows adds the
-         * original response or {@link EncodedResponse#NEVER_APPLIED}, which releases before 0.7.0 ignore.
+         * original response or {@link EncodedResponse#NEVER_APPLIED}.
          */
         SESSION_ENDED(2),
 
-        /** This attempt had no effect and will have none. The client must retry, at the leader. Never sent to 0.2.0. */
+        /** This attempt had no effect and will have none. The client must retry, at the leader. */
         DECLINED(3),
 
-        /**
-         * This attempt was rejected, because the state would exceed the limit that is given in the response.
-         * Never sent to 0.2.0.
-         */
+        /** This attempt was rejected, because the state would exceed the limit that is given in the response. */
         STATE_FULL(4),
 
-        /** This attempt to take a lock only if it is free was rejected. Never sent to 0.2.0. */
+        /** This attempt to take a lock only if it is free was rejected. */
         LOCK_HELD(5);
 
         private final int code;
@@ -98,16 +95,13 @@ public sealed interface ConsistentDataMessage {
     /** Notifies a member that one of its waiting lock requests was granted. */
     record LockGranted(long session, long requestId, long token) implements ConsistentDataMessage {}
 
-    /**
-     * Asks a member to relay a {@link Call}, a {@link Reply} or a {@link LockGranted} to {@code target}. Never sent to
-     * 0.2.0.
-     */
+    /** Asks a member to relay a {@link Call}, a {@link Reply} or a {@link LockGranted} to {@code target}. */
     record Forward(String target, ConsistentDataMessage message) implements ConsistentDataMessage {}
 
-    /** A message from {@code origin} that the sender relays. Never sent to 0.2.0. */
+    /** A message from {@code origin} that the sender relays. */
     record Forwarded(String origin, ConsistentDataMessage message) implements ConsistentDataMessage {}
 
-    /** Asks a voter for a listing of its state. Only sent to members that announce that they support it. */
+    /** Asks a voter for a listing of its state. */
     record ListRequest(long number, String group, ListingQuery query) implements ConsistentDataMessage {}
 
     /** The response to a {@link ListRequest}. {@code report} is null if the sender is not a voter of that group. */

@@ -4,8 +4,7 @@ package io.gossip.consistent.internal.message;
 import io.gossip.consistent.internal.state.EncodedResponse;
 
 /**
- * Encodes and decodes {@link ConsistentDataMessage}s. Each is a type code followed by its fields in order. The
- * format is compatible with 0.2.0.
+ * Encodes and decodes {@link ConsistentDataMessage}s. Each is a type code followed by its fields in order.
  */
 public final class ConsistentDataMessageCodec {
     private static final ConsistentDataMessage.Outcome[] OUTCOMES = ConsistentDataMessage.Outcome.values();

@@ -26,8 +26,8 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes operations in the layout of 0.2.0, which has the same fields for every verb. It has only one
- * number, so further ones travel as decimal text, and hints travel in the fields that 0.2.0 ignores for the verb.
+ * Encodes and decodes operations in their stored layout, which has the same fields for every verb. It has only one
+ * number, so further ones travel as decimal text, and hints travel in the fields that the verb does not use.
  */
 final class OperationCodec {
     private static final Verb[] VERBS = Verb.values();

@@ -90,7 +90,7 @@ final class SnapshotCodec {
             }
             case COUNTER -> new Counter(name, first);
             case LOCK_REQUEST -> new LockEntry(name, first, second, OperationCodec.decimal(key));
-            // 0.2.0 records no lease.
+            // A stored session may have no lease.
             case SESSION -> new SessionEntry(first, name, key.isEmpty() ? 0 : OperationCodec.decimal(key), second);
             case RESPONSE ->
                 new CachedResponse(first, new EncodedResponse(Boolean.parseBoolean(key), second, text, Map.of()));

@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps {@link StorageGossip} in reserved keys, which earlier releases ignore. Confined to the node's context. */
+/** Keeps {@link StorageGossip} in reserved keys. Confined to the node's context. */
 final class StorageKeys implements StorageGossip {
     /** The capability of a member that stores every replica that it runs. */
     static final String CAPABILITY = RaftGroupMembershipAnnouncement.DISK_CAPABILITY;
@@ -199,11 +199,12 @@ final class StorageKeys implements StorageGossip {
                 .orElse(null);
     }
 
+    /** A member whose capabilities have not arrived most likely has the settings of this one. */
     private boolean announces(String name, String capability) {
         Member member = members.named(name);
         boolean isKnown =
                 member != null && member.announced(Capabilities.KEY).contains(GossipRaftMemberTracker.CAPABILITY);
-        Member judged = member != null && (isKnown || member.announces(ReservedKeys.GROUP)) ? member : members.self();
+        Member judged = member != null && isKnown ? member : members.self();
         return judged.announced(Capabilities.KEY).contains(capability);
     }
 

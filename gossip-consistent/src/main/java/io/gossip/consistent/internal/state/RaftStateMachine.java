@@ -339,7 +339,7 @@ public final class RaftStateMachine {
         return List.of(new Time(timeMillis, floor));
     }
 
-    /** {@return the lease with which a session was opened, or 0 if 0.2.0 opened it or took a snapshot of it} */
+    /** {@return the lease with which a session was opened, or 0 if the log or the snapshot records none} */
     public long leaseMillis(long session) {
         Session known = sessions.get(session);
         return known == null ? 0 : known.leaseMillis;
@@ -393,8 +393,8 @@ public final class RaftStateMachine {
     }
 
     /**
-     * {@return the whole state in chunks, which later entries do not affect} Replicas that run or have run 0.5.0 differ in their
-     * counters at 0 and in the order, so the chunks of two replicas must never be combined.
+     * {@return the whole state in chunks, which later entries do not affect} Replicas that began with different stored snapshots can
+     * differ in their counters at 0 and in the order, so the chunks of two replicas must never be combined.
      */
     public List<List<StateMachineSnapshotEntry>> snapshot() {
         List<StateMachineSnapshotEntry> all = new ArrayList<>();

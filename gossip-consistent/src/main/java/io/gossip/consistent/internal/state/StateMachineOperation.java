@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * An operation on the replicated state machine: a read or a write. Requests carry it as their <i>command</i>, because
  * MicroRaft uses "operation" for the whole content of a log entry.
  *
- * <p>The verbs and their effects are those of 0.2.0, so that replicas of both versions stay equal. Later additions are
- * hints in fields that 0.2.0 ignores for the verb, and only the leader acts on them. {@code OperationCodec} defines those
+ * <p>The verbs and their effects are part of the storage format, so that a stored log always leads to the same state. Fields
+ * that a verb does not use can carry hints for the leader. {@code OperationCodec} defines those
  * fields.
  *
  * @param <R> the type of its response
@@ -104,7 +104,7 @@ public sealed interface StateMachineOperation<R extends StateMachineResponse> {
 
     /** The pages in which {@link Entries} are wanted. */
     enum Paging {
-        /** The whole map in one response, as 0.2.0 requests it. */
+        /** The whole map in one response, which a request without a hint means. */
         NONE,
         ENTRIES,
         /** The values may be empty. */
@@ -226,8 +226,8 @@ public sealed interface StateMachineOperation<R extends StateMachineResponse> {
     }
 
     /**
-     * Reads the position of the last applied entry, on the scale of fencing tokens. To 0.5.0, it is the {@link LockStatus} of a
-     * request that does not exist, so the result is -1.
+     * Reads the position of the last applied entry, on the scale of fencing tokens. It is encoded with the verb of
+     * {@link LockStatus}.
      */
     record GetPosition() implements StateMachineOperation<LockToken> {
         @Override
@@ -271,7 +271,7 @@ public sealed interface StateMachineOperation<R extends StateMachineResponse> {
         }
     }
 
-    /** Opens a session with a lease. 0.2.0 sends a lease of 0. */
+    /** Opens a session with a lease. In a stored log, the lease may be 0, which means that it is unknown. */
     record OpenSession(String member, long leaseMillis) implements StateMachineOperation<SessionOpened> {
         @Override
         public SessionOpened decode(EncodedResponse response) {
@@ -307,7 +307,7 @@ public sealed interface StateMachineOperation<R extends StateMachineResponse> {
         }
     }
 
-    /** Drops counters at 0, the least recently written first, until the state has this size. To 0.5.0, it is a {@link Tick}. */
+    /** Drops counters at 0, the least recently written first, until the state has this size. It is encoded with the verb of {@link Tick}. */
     record DropZeros(long maxStateBytes) implements StateMachineOperation<Done> {
         @Override
         public Done decode(EncodedResponse response) {

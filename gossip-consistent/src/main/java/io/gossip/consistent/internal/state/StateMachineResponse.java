@@ -93,7 +93,7 @@ public sealed interface StateMachineResponse {
     record LaterPage(boolean isFound, Map<String, String> entries, long listing) implements StateMachineResponse {
         public static final LaterPage DROPPED = new LaterPage(false, Map.of(), 0);
 
-        /** Distinguishes a later page from the whole map, with which a leader that runs 0.2.0 would respond. */
+        /** Distinguishes a page, which may be empty, from {@link #DROPPED}. */
         private static final String MARKER = "page";
 
         static LaterPage decode(EncodedResponse encoded) {
@@ -204,7 +204,7 @@ public sealed interface StateMachineResponse {
         }
     }
 
-    /** The leader has rejected a write, because the state would exceed its limit. Up to 0.5.0, it describes no contents. */
+    /** The leader has rejected a write, because the state would exceed its limit. */
     record StateFull(long limitBytes, @Nullable String contents) implements StateMachineResponse {
         public static StateFull decode(EncodedResponse encoded) {
             return new StateFull(encoded.number(), encoded.text());

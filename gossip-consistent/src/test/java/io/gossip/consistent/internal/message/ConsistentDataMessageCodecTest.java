@@ -174,7 +174,7 @@ class ConsistentDataMessageCodecTest {
     }
 
     @Test
-    void readsASessionWhoseLeaseAnEarlierReleaseHasNotRecorded() {
+    void readsAStoredSessionWithoutALease() {
         assertThat(snapshotRecord(SnapshotCodec.Kind.SESSION, "")).isEqualTo(new SessionEntry(5, "name", 0, 6));
     }
 

@@ -130,7 +130,7 @@ class RaftStateMachineTest {
         assertThat(read(0, new Size("map")).size()).isOne();
         nowMillis += 600;
         applyAsLeader(new Tick());
-        Entries unpagedListing = new Entries("map", Paging.NONE); // as sent by 0.2.0
+        Entries unpagedListing = new Entries("map", Paging.NONE);
         assertThat(read(0, unpagedListing).entries()).isEmpty();
         put(session, Condition.ALWAYS, null, "for ever", Long.MAX_VALUE);
         assertThat(read(0, new Size("map")).size()).isOne();

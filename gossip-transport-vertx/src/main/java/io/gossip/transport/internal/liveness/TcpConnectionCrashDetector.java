@@ -311,7 +311,7 @@ public final class TcpConnectionCrashDetector {
                 if (other == null || !ring.isLive(other)) {
                     incoming.remove(this);
                     connection.close();
-                } else if (!isInUse() && isConnected(other)) { // silence is not enough: 0.2.0 sends no keep-alives
+                } else if (!isInUse() && isConnected(other)) { // a paused member is silent too
                     incoming.remove(this);
                     connection.release();
                 } else {

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
  * original's voter. So a member with seed nodes contacts them only from the address at which it met them.
  *
  * <p>That address is the last entry of the stored list, under the member's own node id. One record thus holds both, and a power
- * cut cannot separate them. Release 0.5.0 skips an entry with its own address, and drops it with its next write, so a list that it
- * wrote has none. There the voters in the Raft log can {@linkplain #confirm confirm} the address.
+ * cut cannot separate them. A stored list may lack that entry. Then the voters in the Raft log can {@linkplain #confirm confirm} the address.
  *
  * <p><b>Threads:</b> confined to the node's context, except for {@link #withOwnAddress}.
  */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The last part of a pull, which fetches the values with {@linkplain SuspectLifetimes suspect lifetimes} again. It leaves
- * their fingerprints out of a request, so a peer of any release sends them, with its own remaining times.
+ * their fingerprints out of a request, so the peer sends them, with its own remaining times.
  *
  * <p>A suspend prolongs all values alike. If the first of them agree with the peer, the others are not fetched, so a step of
  * the wall clock costs little.
