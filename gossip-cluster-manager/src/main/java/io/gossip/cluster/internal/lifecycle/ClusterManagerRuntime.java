@@ -260,10 +260,7 @@ public final class ClusterManagerRuntime {
         acknowledgeJoins();
     }
 
-    /**
-     * A joining member of release 0.2 takes the acknowledgement to mean that it has all map entries, so they are
-     * published first.
-     */
+    /** An acknowledgement promises that later writes wait for the joining member. In the fallback, they do only after the backfill. */
     private void acknowledgeJoins() {
         if (!maps.fallback().isBackfilling()) {
             members.takeAcknowledgement()

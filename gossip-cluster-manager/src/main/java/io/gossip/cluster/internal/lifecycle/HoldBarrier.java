@@ -222,11 +222,8 @@ final class HoldBarrier {
         return serving.stream().allMatch(peer -> copied.contains(peer.identity()));
     }
 
-    /** The entries of release 0.2 are its gossip keys. */
     private boolean hasPublished(GossipedReplicationPeerInfo peer) {
-        return !peer.replicates()
-                || (maps.fallback().isServedBy(peer)
-                        && (!peer.hasOmittedEntries() || maps.replica().hasFullCopy()));
+        return maps.fallback().isServedBy(peer) && (!peer.hasOmittedEntries() || maps.replica().hasFullCopy());
     }
 
     private boolean isServing() {

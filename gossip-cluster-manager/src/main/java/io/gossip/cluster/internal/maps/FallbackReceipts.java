@@ -19,13 +19,13 @@ import java.util.Set;
 /**
  * Finds the readers of the gossip fallback that have a leaving member's entries, and would be known to leave if they did.
  *
- * <p>A receipt says nothing about its sender's own state, and released members send nothing else. So a reader counts after two steps:
+ * <p>A receipt says nothing about its sender's own state. So a reader counts after two steps:
  *
  * <ol>
  * <li>It acknowledges the entries and the announcement that this member is closing. Of two members that do so for each other, at
  *     least one knows that the other leaves.
  * <li>It shows a new heartbeat in several rounds of direct gossip. They fetch its announcement if that was lost, and expose a
- *     released member that stops without the first step, or without an announcement.
+ *     member that stops without the first step, or without an announcement.
  * </ol>
  *
  * <p><b>Threads:</b> confined to the context of the node.

@@ -8,7 +8,7 @@ import io.gossip.core.engine.ReservedKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map entry as a gossip key, in the format of release 0.2. The key is {@code gossip:map/LENGTH/MAP/KEY}. The value is
+ * A map entry as a gossip key. The key is {@code gossip:map/LENGTH/MAP/KEY}. The value is
  * the timestamp and the wall time of the expiry in base 36, then {@code =VALUE}, or {@code -} for a removal.
  *
  * @param text the whole value of the gossip key, shared with the gossip state

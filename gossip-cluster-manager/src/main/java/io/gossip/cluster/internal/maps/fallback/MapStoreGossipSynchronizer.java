@@ -22,27 +22,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The keys of a dead member stay in the gossip state for hours, long after the store has dropped the tombstones that
  * supersede them. So they are imported only from members that were seen live, and a stale value is hidden behind a
- * published removal, because release 0.2 would bring it back. That a value which was never imported is stale is only a guess:
- * a peer may have imported it, and the removal would destroy that copy. So only a reader of release 0.2 justifies the guess.
- *
- * <p>Release 0.2 takes the expiry for a part of the version. It ignores a copy that expires earlier than one that it has
- * seen, and drops the key when only such copies are left. So the published expiry of a write never decreases.
+ * published removal, because a reader that saw its publisher live would import it. A value that was never imported is not hidden:
+ * a peer may have imported it, and the removal would destroy that copy.
  */
 final class MapStoreGossipSynchronizer {
     /** The time that the successor of a member has to take over its entries. */
     private static final long TAKEOVER_MILLIS = 10_000;
 
-    /** After this time, anti-entropy has delivered every entry of a dead member that still exists. */
-    private static final long SETTLED_MILLIS = 60_000;
-
     /** No datagram is larger, so a larger value need not be encoded to find that out. */
     private static final int MAX_VALUE_BYTES = 65_507;
-
-    /** A first publication extends the time to live by the age of the write, divided by this. */
-    private static final int AGE_PER_MARGIN = 1_000;
-
-    /** The margin at an age of about a day. It limits the effect of a writer whose clock was far behind. */
-    private static final long MAX_MARGIN_MILLIS = 100_000;
 
     /** The result of {@link #reconcile}. */
     enum Result {
@@ -66,7 +54,6 @@ final class MapStoreGossipSynchronizer {
     private boolean hasRejectedImport;
     private boolean publishesRemovals;
     private boolean keepsCopies;
-    private boolean hasOldReader;
 
     MapStoreGossipSynchronizer(
             GossipedReplicationPeerInfo self,
@@ -83,7 +70,7 @@ final class MapStoreGossipSynchronizer {
 
     void changed(GossipedReplicationPeerInfo publisher, QualifiedMapKey key, @Nullable String text) {
         GossipEncodedMapEntry entry = text == null ? null : GossipEncodedMapEntry.parse(text);
-        setCopy(key, publisher, entry);
+        copies.set(key, publisher, entry);
         if (entry != null && publisher.wasLive()) {
             importEntry(key, entry);
         }
@@ -113,7 +100,7 @@ final class MapStoreGossipSynchronizer {
 
     /**
      * Sets whether recent removals are published, as far as they fit, although they hide no published value. A reader that
-     * has been away may still have values whose copies are gone, and release 0.2 serves those for up to a minute.
+     * has been away may still have values whose copies are gone.
      */
     void setPublishesRemovals(boolean value) {
         publishesRemovals = value;
@@ -124,30 +111,12 @@ final class MapStoreGossipSynchronizer {
         keepsCopies = value;
     }
 
-    /** Sets whether a member of release 0.2 is present, which shows the values of members that it never saw live. */
-    void setHasOldReader(boolean value) {
-        hasOldReader = value;
-    }
-
     void importAll(GossipedReplicationPeerInfo publisher) {
         copies.forEach(publisher, this::importEntry);
     }
 
     void forget(GossipedReplicationPeerInfo publisher) {
-        copies.forEach(publisher, (key, entry) -> setCopy(key, publisher, null));
-    }
-
-    private void setCopy(
-            QualifiedMapKey key, GossipedReplicationPeerInfo publisher, @Nullable GossipEncodedMapEntry entry) {
-        GossipEncodedMapEntry former = copies.of(key, publisher);
-        VersionedMapEntry current = store.get(key);
-        if (former != null
-                && current != null
-                && former.expiresAtWallMillis() > store.publishedExpiry(current)
-                && former.isCopyOf(current)) {
-            store.setPublishedExpiry(current, former.expiresAtWallMillis());
-        }
-        copies.set(key, publisher, entry);
+        copies.forEach(publisher, (key, entry) -> copies.set(key, publisher, null));
     }
 
     private void importEntry(QualifiedMapKey key, GossipEncodedMapEntry entry) {
@@ -207,7 +176,7 @@ final class MapStoreGossipSynchronizer {
         redundant.clear();
     }
 
-    /** Of two copies of a write, the one with the later expiry stays; else that of release 0.2, or of the smaller identity. */
+    /** Of two copies of a write, the one with the later expiry stays, or else that of the smaller identity. All publishers must agree on that. */
     private boolean isRedundant(QualifiedMapKey key) {
         GossipEncodedMapEntry own = copies.of(key, self);
         if (own == null) {
@@ -215,7 +184,7 @@ final class MapStoreGossipSynchronizer {
         }
         for (Copy copy : copies.of(key)) {
             GossipedReplicationPeerInfo other = copy.publisher();
-            boolean hasPriority = !other.replicates() || other.identity().compareTo(self.identity()) < 0;
+            boolean hasPriority = other.identity().compareTo(self.identity()) < 0;
             int byExpiry = Long.compare(copy.entry().expiresAtWallMillis(), own.expiresAtWallMillis());
             boolean isPreferred = byExpiry == 0 ? hasPriority : byExpiry > 0;
             if (!other.equals(self)
@@ -234,24 +203,8 @@ final class MapStoreGossipSynchronizer {
         if (value != null && copies.of(entry.key()).isEmpty()) {
             checkBudget(value.length); // before the value is encoded in vain
         }
-        return publish(entry.key(), GossipEncodedMapEntry.of(entry, expiryToPublish(entry)), gossip);
-    }
-
-    private long expiryToPublish(VersionedMapEntry entry) {
-        long known = store.publishedExpiry(entry);
-        for (Copy copy : copies.of(entry.key())) {
-            known = copy.entry().isCopyOf(entry) ? Math.max(known, copy.entry().expiresAtWallMillis()) : known;
-        }
-        if (known > 0) {
-            return known;
-        }
-        // The write may have been published before this member joined. A margin that grows with time puts this copy
-        // after that one, in spite of rounding and small differences between the clocks.
-        long wallMillis = clock.wallMillis();
-        long remainingMillis = entry.remainingMillis(clock.nowMillis());
-        long ageMillis = Math.max(0, wallMillis - entry.writtenAtWallMillis());
-        long marginMillis = Math.min(ageMillis / AGE_PER_MARGIN, MAX_MARGIN_MILLIS);
-        return VersionedMapEntry.expiry(wallMillis + marginMillis, remainingMillis);
+        long expiry = VersionedMapEntry.expiry(clock.wallMillis(), entry.remainingMillis(clock.nowMillis()));
+        return publish(entry.key(), GossipEncodedMapEntry.of(entry, expiry), gossip);
     }
 
     private long publish(QualifiedMapKey key, GossipEncodedMapEntry entry, GossipKeyWriter gossip) {
@@ -279,7 +232,7 @@ final class MapStoreGossipSynchronizer {
             return Result.UNCHANGED;
         }
         gossip.set(GossipEncodedMapEntry.gossipKey(key), Optional.empty());
-        setCopy(key, self, null);
+        copies.set(key, self, null);
         return Result.WRITTEN;
     }
 
@@ -407,14 +360,13 @@ final class MapStoreGossipSynchronizer {
     /** {@return the latest value that other members would show although it has been removed or replaced} */
     private @Nullable GossipEncodedMapEntry latestStaleValue(
             QualifiedMapKey key, @Nullable VersionedMapEntry tombstone, boolean isComplete) {
-        long settledMillis = replica.hasFullCopy() ? TAKEOVER_MILLIS : SETTLED_MILLIS;
         GossipEncodedMapEntry latest = null;
         for (Copy copy : copies.of(key)) {
             GossipedReplicationPeerInfo publisher = copy.publisher();
             GossipEncodedMapEntry value = copy.entry();
             boolean isStale = tombstone != null
                     ? value.timestamp() <= tombstone.removedUpTo()
-                    : isComplete && (publisher.wasLive() || (hasOldReader && sinceChange(publisher) > settledMillis));
+                    : isComplete && publisher.wasLive();
             if (isStale
                     && !publisher.equals(self)
                     && value.isVisible(clock.wallMillis())

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Coordinates the gossip fallback, which copies the maps into gossip keys while some member can read them in no other way.
  *
- * <p>Such a member runs release 0.2, or it and this member both report that TCP does not connect them. Requiring its
+ * <p>Such a member and this one both report that TCP does not connect them. Requiring its
  * report shows that it is alive, so a crash or a full partition does not copy the store into gossip. While the fallback
  * is active, each write is also published, and a scan in small steps publishes this member's share of the older entries.
  * Soon after the last such member has gone, the scan deletes the keys. {@link SyncRequests} tell a reader when it has all entries.
@@ -99,7 +99,7 @@ public final class MapToGossipFallbackCoordinator {
             long request = replicator.syncRequest();
             if (request != 0
                     && readers.contains(publisher.identity())
-                    && publisher.supportsSyncRequests()
+                    
                     && !publisher.hasRespondedTo(self.identity(), request)) {
                 replicator.syncByGossipAdvanced();
             }
@@ -136,8 +136,7 @@ public final class MapToGossipFallbackCoordinator {
         for (GossipedReplicationPeerInfo member : others) {
             if (member.isPresent()) {
                 nowPresent.add(member.identity());
-                if (!member.replicates()
-                        || (unreachable.contains(member.identity()) && member.cannotReach(self.identity()))) {
+                if (unreachable.contains(member.identity()) && member.cannotReach(self.identity())) {
                     nowReaders.add(member.identity());
                     if (member.isReady()) {
                         readyReaders.add(member.identity());
@@ -163,7 +162,6 @@ public final class MapToGossipFallbackCoordinator {
                     others.stream().map(GossipedReplicationPeerInfo::identity).collect(Collectors.toSet()));
         }
         entries.setPublishesRemovals(isLeaving || nowReaders.stream().anyMatch(formerReaders::contains));
-        entries.setHasOldReader(others.stream().anyMatch(member -> member.isPresent() && !member.replicates()));
         readers = nowReaders;
         present = nowPresent;
         if (entries.retryRejectedImports()) {
@@ -205,10 +203,7 @@ public final class MapToGossipFallbackCoordinator {
             }
         }
         if (request != 0 && isActive()) {
-            replicator.repeatSyncRequestAfter(others.stream()
-                    .filter(member -> readers.contains(member.identity()) && member.supportsSyncRequests())
-                    .map(GossipedReplicationPeerInfo::identity)
-                    .toList());
+            replicator.repeatSyncRequestAfter(others.stream().map(GossipedReplicationPeerInfo::identity).filter(readers::contains).toList());
         }
     }
 
@@ -258,14 +253,13 @@ public final class MapToGossipFallbackCoordinator {
     }
 
     /**
-     * {@return whether this member has the entries that an unreachable member could publish} That member's share has to do
-     * if it cannot respond to a sync request, and suffices while no such member is ready to write.
+     * {@return whether this member has the entries that an unreachable member could publish} That member's share
+     * suffices while no such member is ready to write.
      */
     public boolean isServedBy(GossipedReplicationPeerInfo member) {
-        boolean needsResponse = member.supportsSyncRequests() && !readyReaders.isEmpty();
         return readers.contains(member.identity())
                 && member.hasPublishedFor(self.identity(), present)
-                && (!needsResponse || replicator.isSyncedByGossip(member.identity()));
+                && (readyReaders.isEmpty() || replicator.isSyncedByGossip(member.identity()));
     }
 
     /** {@return whether some reader still waits for this member's share of the entries} */
@@ -367,7 +361,7 @@ public final class MapToGossipFallbackCoordinator {
         List<NodeIdentity> lagging = replicator.status().laggingPeers();
         return replicator.status().synchronizedPeers().stream()
                 .filter(peer -> !lagging.contains(peer))
-                .filter(peer -> served.stream().anyMatch(reader -> !reader.replicates() || reader.cannotReach(peer)))
+                .filter(peer -> served.stream().anyMatch(reader -> reader.cannotReach(peer)))
                 .toList();
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Chooses the one member that publishes an entry which no live member publishes.
  *
- * <p>The entries of a member that has just gone pass to its successor in identity order, the rule of release 0.2. Any
+ * <p>The entries of a member that has just gone pass to its successor in identity order. Any
  * other entry belongs to one of the members that share it over TCP, chosen by rendezvous hashing.
  *
  * @param self this member

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Replication of map entries through gossip keys, for members of release 0.2 and members that TCP does not reach. */
+/** Replication of map entries through gossip keys, for members that TCP does not reach. */
 @NullMarked
 package io.gossip.cluster.internal.maps.fallback;
 

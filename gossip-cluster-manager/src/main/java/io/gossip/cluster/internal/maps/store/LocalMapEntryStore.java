@@ -72,8 +72,6 @@ public final class LocalMapEntryStore {
     private final TimestampFloors floors;
     /** Bounded by the number of records. */
     private final Map<QualifiedMapKey, Long> removalsToRepeat = new LinkedHashMap<>();
-    /** Bounded by the number of entries. It is kept outside them, because only the fallback to gossip needs it. */
-    private final Map<QualifiedMapKey, Long> publishedExpiries = new HashMap<>();
     /** The buckets with tombstones that are kept beyond their time. */
     private final BitSet overdueBuckets = new BitSet();
 
@@ -234,20 +232,6 @@ public final class LocalMapEntryStore {
         replace(current, current.expiringAt(current.expiresAtMillis() - millis));
     }
 
-    /**
-     * {@return the latest wall time of expiry with which a copy of a write has left the gossip state, or 0} It is not
-     * replicated, and ends when the write is replaced or expires.
-     */
-    public long publishedExpiry(VersionedMapEntry entry) {
-        VersionedMapEntry current = get(entry.key());
-        return current != null && current.hasVersionOf(entry) ? publishedExpiries.getOrDefault(entry.key(), 0L) : 0;
-    }
-
-    /** Sets the {@link #publishedExpiry} of the current entry of a key. */
-    public void setPublishedExpiry(VersionedMapEntry current, long wallMillis) {
-        publishedExpiries.put(current.key(), wallMillis);
-    }
-
     /** {@return the timestamps of the removals that have no tombstone, and that another member was found to lack} */
     public Map<QualifiedMapKey, Long> takeRemovalsToRepeat() {
         if (removalsToRepeat.isEmpty()) {
@@ -290,7 +274,6 @@ public final class LocalMapEntryStore {
         floors.add(current);
         int index = current.key().bucket();
         hashes[index] ^= buckets.get(index).remove(current.key());
-        publishedExpiries.remove(current.key());
         account(current, -1);
         index(current.key(), valueBytesOf(current), 0);
     }
@@ -373,9 +356,6 @@ public final class LocalMapEntryStore {
         account(entry, 1);
         if (current != null) {
             account(current, -1);
-            if (entry.value() == null || !entry.hasVersionOf(current)) {
-                publishedExpiries.remove(entry.key());
-            }
         }
         index(entry.key(), valueBytesOf(current), valueBytesOf(entry));
     }

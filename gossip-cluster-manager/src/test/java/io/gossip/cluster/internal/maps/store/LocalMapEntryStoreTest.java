@@ -38,43 +38,6 @@ class LocalMapEntryStoreTest {
         return store.merge(entry(key, VALUE, timestamp, VersionedMapEntry.NEVER));
     }
 
-    private VersionedMapEntry publishedValue() {
-        store.merge(entry(KEY, VALUE, 10, 1_000));
-        VersionedMapEntry current = Objects.requireNonNull(store.get(KEY));
-        store.setPublishedExpiry(current, 77);
-        return current;
-    }
-
-    @Test
-    void aPublishedExpiryLastsUntilTheValueExpires() {
-        VersionedMapEntry value = publishedValue();
-        store.shorten(value, 100);
-        store.merge(value);
-        assertThat(store.publishedExpiry(value)).isEqualTo(77);
-
-        store.sweep(900, Integer.MAX_VALUE);
-        assertThat(store.publishedExpiry(value)).isZero();
-    }
-
-    @Test
-    void theNextWriteDoesNotInheritAPublishedExpiry() {
-        publishedValue();
-        VersionedMapEntry next = entry(KEY, VALUE, 11, 1_000);
-        assertThat(store.publishedExpiry(next)).isZero();
-
-        store.merge(next);
-        assertThat(store.publishedExpiry(next)).isZero();
-    }
-
-    @Test
-    void aPurgedEntryLeavesNoPublishedExpiry() {
-        store.purge(publishedValue());
-        VersionedMapEntry next = entry(KEY, VALUE, 11, 1_000);
-
-        assertThat(store.merge(next)).isEqualTo(Merge.APPLIED);
-        assertThat(store.publishedExpiry(next)).isZero();
-    }
-
     @Test
     void keepsTombstonesUntilNoMemberIsAbsent() {
         store.merge(entry(KEY, null, 10, 0));
