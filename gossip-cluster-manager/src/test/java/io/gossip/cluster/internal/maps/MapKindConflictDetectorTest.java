@@ -46,19 +46,17 @@ class MapKindConflictDetectorTest {
     }
 
     @Test
-    void aMemberOfTheLastReleaseIsRecognizedByItsGroupKey() {
-        otherJoinsWith(EventBusReservedKeys.NODE, ReservedKeys.GROUP);
-
-        assertThat(conflicts.conflictOfUnlistedMap("orders")).isPresent();
-        assertThat(conflicts.conflictOfUnlistedMap(WEB_SESSIONS)).isEmpty();
-        assertThat(conflicts.conflictOfConsistentMap(WEB_SESSIONS)).isEmpty();
-    }
-
-    @Test
     void aMemberWithAnEmptyListClaimsTheWebSessionsToo() {
         otherJoinsWith(EventBusReservedKeys.NODE, CONSISTENT_KEY);
 
         assertThat(conflicts.conflictOfUnlistedMap(WEB_SESSIONS)).isPresent();
+    }
+
+    @Test
+    void aVoteInTheGroupClaimsNothing() {
+        otherJoinsWith(EventBusReservedKeys.NODE, ReservedKeys.GROUP);
+
+        assertThat(conflicts.conflictOfUnlistedMap("orders")).isEmpty();
     }
 
     @Test
