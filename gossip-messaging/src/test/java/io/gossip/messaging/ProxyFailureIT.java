@@ -5,7 +5,6 @@ import static io.gossip.messaging.MessagingCluster.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.internal.inprocess.MessagingAdvertiser;
-import io.gossip.eventbus.GossipService;
 import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
-import java.util.Map;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.Effect.Purpose;
 import io.gossip.core.identity.GossipAddress;
@@ -21,6 +20,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;

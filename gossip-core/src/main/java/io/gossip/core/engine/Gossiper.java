@@ -13,7 +13,6 @@ import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.internal.dissemination.WriteReceiptTracker;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
-import io.gossip.core.internal.membership.KeyTransfer;
 import io.gossip.core.internal.membership.MemberAdmissionPolicy;
 import io.gossip.core.internal.membership.MemberCapabilityAnnouncement;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;

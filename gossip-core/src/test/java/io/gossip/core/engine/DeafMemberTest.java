@@ -3,9 +3,9 @@ package io.gossip.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.internal.table.Copy;
-import io.gossip.core.internal.table.Copies;
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.internal.table.Copies;
+import io.gossip.core.internal.table.Copy;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.gossip.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.internal.table.Copy;
 import io.gossip.core.internal.table.Copies;
+import io.gossip.core.internal.table.Copy;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;

@@ -60,7 +60,8 @@ class ExplorerTest {
     }
 
     private static void explore(long first, long count) {
-        Explorer.Outcome outcome = new Explorer(seed -> {}, DetectorSettings.DEFAULT_RULE).explore(first, count, () -> true);
+        Explorer.Outcome outcome =
+                new Explorer(seed -> {}, DetectorSettings.DEFAULT_RULE).explore(first, count, () -> true);
 
         assertThat(outcome.found().map(ExplorerTest::text)).isEmpty();
         assertThat(outcome.scenarios()).isEqualTo(count);

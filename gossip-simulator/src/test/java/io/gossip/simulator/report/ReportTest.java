@@ -51,8 +51,8 @@ class ReportTest {
                 List.of(),
                 List.of(),
                 List.of(),
- RESULT.series(),
- RESULT.waiverTotals());
+                RESULT.series(),
+                RESULT.waiverTotals());
 
         assertThat(SummaryText.of(failed))
                 .contains("Known limits", "please report it")

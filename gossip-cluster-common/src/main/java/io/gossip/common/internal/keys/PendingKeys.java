@@ -62,7 +62,8 @@ public final class PendingKeys {
      */
     private static boolean isBehind(Member member) {
         Copy copy = member.copy();
-        return member.announces(ReservedKeys.LIFE_LINE) || member.announces(ReservedKeys.PEER_PORT)
+        return member.announces(ReservedKeys.LIFE_LINE)
+                || member.announces(ReservedKeys.PEER_PORT)
                 || copy.isRefilling()
                 || copy == Copy.UNANSWERED
                 || (copy == Copy.FILLING && !member.hasSentKeys());

@@ -223,7 +223,8 @@ final class HoldBarrier {
     }
 
     private boolean hasPublished(GossipedReplicationPeerInfo peer) {
-        return maps.fallback().isServedBy(peer) && (!peer.hasOmittedEntries() || maps.replica().hasFullCopy());
+        return maps.fallback().isServedBy(peer)
+                && (!peer.hasOmittedEntries() || maps.replica().hasFullCopy());
     }
 
     private boolean isServing() {

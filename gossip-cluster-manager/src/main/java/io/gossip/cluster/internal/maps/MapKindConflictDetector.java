@@ -89,9 +89,8 @@ public final class MapKindConflictDetector {
     public void changed(List<MemberEvent> events) {
         boolean isRelevant = false;
         for (MemberEvent event : events) {
-            isRelevant |= event.concerns(
-                    EventBusReservedKeys.nodeKey(event.member()),
-                    CONSISTENT_KEY, ReservedKeys.GONE);
+            isRelevant |=
+                    event.concerns(EventBusReservedKeys.nodeKey(event.member()), CONSISTENT_KEY, ReservedKeys.GONE);
             if (event instanceof MemberEvent.Removed) {
                 eventualMaps.remove(event.member());
             } else if (event instanceof MemberEvent.KeysChanged keys) {
@@ -125,7 +124,7 @@ public final class MapKindConflictDetector {
                 eventual.forEach(name -> listed.putIfAbsent(name, nodeId));
             }
             if (member.announces(CONSISTENT_KEY)) {
- Set<String> names = Set.copyOf(eventual);
+                Set<String> names = Set.copyOf(eventual);
                 consistent.add(
                         member.isLive() ? 0 : consistent.size(), new ConsistentMember(nodeId, member.isLive(), names));
             }

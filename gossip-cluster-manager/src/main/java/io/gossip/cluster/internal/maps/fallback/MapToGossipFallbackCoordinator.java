@@ -99,7 +99,6 @@ public final class MapToGossipFallbackCoordinator {
             long request = replicator.syncRequest();
             if (request != 0
                     && readers.contains(publisher.identity())
-                    
                     && !publisher.hasRespondedTo(self.identity(), request)) {
                 replicator.syncByGossipAdvanced();
             }
@@ -203,7 +202,10 @@ public final class MapToGossipFallbackCoordinator {
             }
         }
         if (request != 0 && isActive()) {
-            replicator.repeatSyncRequestAfter(others.stream().map(GossipedReplicationPeerInfo::identity).filter(readers::contains).toList());
+            replicator.repeatSyncRequestAfter(others.stream()
+                    .map(GossipedReplicationPeerInfo::identity)
+                    .filter(readers::contains)
+                    .toList());
         }
     }
 
