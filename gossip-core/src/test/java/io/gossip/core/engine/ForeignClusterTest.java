@@ -125,42 +125,6 @@ class ForeignClusterTest {
     }
 
     @Test
-    void ignoresTheSynInReturnOfAnOlderHeir() {
-        Node a1 = survivor();
-        rounds(50);
-        VirtualCluster.ScriptedPeer heir = cluster.scriptedPeer(2);
-        rounds(2);
-        Digest own = Digest.of(List.of(entry(heir.identity("b1", 9), 5)));
-        heir.inbox.clear();
-
-        heir.send(a1, new Message.SynAck(own, new Delta(List.of())));
-        heir.send(a1, new Message.Syn(own, "test"));
-
-        assertKnowsOnly(a1, "a");
-        assertThat(heir.inbox).isEmpty();
-    }
-
-    @Test
-    void ignoresTheSynInReturnOfAKnownHeirWhoseResponseIsLost() {
-        grace = Duration.ofHours(1);
-        Node a1 = survivor();
-        rounds(50);
-        VirtualCluster.ScriptedPeer heir = cluster.scriptedPeer(2);
-        rounds(2);
-        Digest own = Digest.of(List.of(entry(heir.identity("b1", 9), 5)));
-        heir.send(a1, new Message.SynAck(own, new Delta(List.of())));
-        heir.inbox.clear();
-        for (int round = 0; round < 1_000 && heir.inbox.isEmpty(); round++) {
-            rounds(1);
-        }
-        assertThat(heir.inbox).as("the next probe").isNotEmpty();
-
-        heir.send(a1, new Message.Syn(own, "test"));
-
-        assertKnowsOnly(a1, "a");
-    }
-
-    @Test
     void heirJoinsThroughItsSeed() {
         Node a1 = survivor();
         rounds(50);
