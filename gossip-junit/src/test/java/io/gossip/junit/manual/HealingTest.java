@@ -14,7 +14,6 @@ import java.util.List;
 class HealingTest {
     @ClusterTest(failOnUnhandled = true)
     void messagesArriveSomeTimeAfterTheHealing(TestCluster cluster) {
-        cluster.options().setDefaults("0.7");
         List<TestMember> members = cluster.start();
         EventBus bus = members.get(0).vertx().eventBus();
         List<String> received = new ArrayList<>();

@@ -279,7 +279,7 @@ class AgingTest {
         }
 
         private boolean isCalm(Member member) {
-            return member.manager().getNodes().size() == STAYING
+            return member.reachable().size() == STAYING
                     && fleet.group(member).trouble() == null
                     && fleet.group(member).voters().size() == 3;
         }

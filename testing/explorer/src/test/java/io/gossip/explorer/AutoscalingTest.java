@@ -89,7 +89,7 @@ class AutoscalingTest {
     private static void awaitJoined(Simulation simulation, List<Member> members, int size) {
         for (Member member : members) {
             simulation.await(member.ready());
-            simulation.await(() -> member.manager().getNodes().size() == size);
+            simulation.await(() -> member.reachable().size() == size);
         }
     }
 

@@ -316,7 +316,6 @@ class BalancedClientTest {
         private GossipVerticle verticle(Member member) {
             return new GossipVerticle(new GossipOptions()
                     .setNode(new GossipNodeOptions()
-                            .setDefaults("0.7")
                             .setNodeId(member.host().toString())
                             .setListenAddress(member.host().gossipAddress())
                             .addSeedNode(caller.host().gossipAddress())));

@@ -4,17 +4,19 @@ package io.gossip.explorer;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.internal.simulation.Member;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The first of three members uses consistent data as it starts. */
 class BootstrapWaitTest {
-    private static Future<Long> startFirst(Fleet fleet, String defaults) {
-        fleet.options.setDefaults(defaults);
+    private static Future<Long> startFirst(Fleet fleet, Defaults defaults) {
+        defaults.applyTo(fleet.options);
         Member first = fleet.launch(fleet.newHost("data"));
         fleet.data.add(first);
         fleet.simulation.await(first.ready());
@@ -24,7 +26,7 @@ class BootstrapWaitTest {
     @Test
     void anOperationWaitsForTheOtherMembers() {
         Fleet.run(1, fleet -> {
-            Future<Long> operation = startFirst(fleet, "0.6");
+            Future<Long> operation = startFirst(fleet, Defaults.V0_6);
             fleet.simulation.sleep(ofSeconds(40));
 
             fleet.start(2, 0);
@@ -41,8 +43,8 @@ class BootstrapWaitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({", 5", "0.6, 125"})
-    void theWaitIsBounded(String defaults, int seconds) {
+    @CsvSource({"NONE, 5", "V0_6, 125", "CURRENT, 180"})
+    void theWaitIsBounded(Defaults defaults, int seconds) {
         Fleet.run(1, fleet -> {
             Future<Long> operation = startFirst(fleet, defaults);
 
@@ -56,7 +58,7 @@ class BootstrapWaitTest {
     @Test
     void aPauseDoesNotProlongTheWait() {
         Fleet.run(1, fleet -> {
-            Future<Long> operation = startFirst(fleet, "0.6");
+            Future<Long> operation = startFirst(fleet, Defaults.V0_6);
             fleet.simulation.sleep(ofSeconds(1));
 
             fleet.data.get(0).pause().endAfter(ofSeconds(100));
@@ -68,8 +70,8 @@ class BootstrapWaitTest {
         });
     }
 
-    private static Future<Long> restartFirst(DurableCluster cluster, String defaults) {
-        cluster.options.setDefaults(defaults);
+    private static Future<Long> restartFirst(DurableCluster cluster, Defaults defaults) {
+        defaults.applyTo(cluster.options);
         cluster.form(3);
         cluster.powerOff(0, 1, 2);
         cluster.start(0);
@@ -80,7 +82,7 @@ class BootstrapWaitTest {
     void aRestartedDurableMemberWaitsForItsFirstLeaderOnly() {
         DurableCluster.run(cluster -> {
             cluster.options.setOperationTimeout(ofSeconds(10));
-            Future<Long> read = restartFirst(cluster, "0.7");
+            Future<Long> read = restartFirst(cluster, Defaults.CURRENT);
             cluster.sleep(70);
 
             cluster.start(1);
@@ -99,16 +101,17 @@ class BootstrapWaitTest {
     @Test
     void withoutAnOperationTimeoutAStoredGroupEndsTheWait() {
         DurableCluster.run(cluster -> {
-            Future<Long> read = restartFirst(cluster, "0.6");
+            Future<Long> read = restartFirst(cluster, Defaults.V0_6);
 
             assertThat(cluster.simulation.runUntil(read::failed, ofSeconds(6))).isTrue();
         });
     }
 
-    @Test
-    void aStopEndsTheWait() {
+    @ParameterizedTest
+    @EnumSource(names = {"CURRENT", "V0_6"})
+    void aStopEndsTheWait(Defaults defaults) {
         Fleet.run(1, fleet -> {
-            Future<Long> operation = startFirst(fleet, "0.6");
+            Future<Long> operation = startFirst(fleet, defaults);
             fleet.simulation.sleep(ofSeconds(10));
 
             fleet.data.get(0).stop();

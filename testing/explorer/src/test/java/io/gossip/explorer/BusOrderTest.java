@@ -237,7 +237,7 @@ class BusOrderTest {
 
     private static void run(Consumer<GossipNodeOptions> settings, BiConsumer<BusTrio, List<Integer>> body) {
         Fleet.run(1, fleet -> {
-            settings.accept(fleet.options.setDefaults("0.7").setExpectedMembers(null));
+            settings.accept(fleet.options.setExpectedMembers(null));
             fleet.start(3, 0);
             BusTrio trio = new BusTrio(fleet);
             body.accept(trio, trio.subscribe(trio.consumer));

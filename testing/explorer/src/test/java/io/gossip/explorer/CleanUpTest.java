@@ -51,7 +51,7 @@ class CleanUpTest {
     }
 
     private static void start(Fleet fleet, int dataMembers, int liteMembers) {
-        fleet.options.setDefaults("0.7").setExpectedMembers(dataMembers);
+        fleet.options.setExpectedMembers(dataMembers);
         fleet.start(dataMembers, liteMembers);
         for (Member member : all(fleet)) {
             fleet.at(member, vertx -> {

@@ -63,7 +63,7 @@ class ClonedDirectoryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void membersAtFixedAddressesResumeWithADeadSeed(boolean lacksOwnAddress) {
-        DurableCluster.run(cluster -> {
+        DurableCluster.runWithBothDefaults(cluster -> {
             cluster.form(3);
             cluster.sleep(2);
             cluster.simulation.nameServer().put("members.test", () -> List.of(cluster.host(5)));
@@ -158,7 +158,7 @@ class ClonedDirectoryTest {
         IntStream.range(3, 3 + count).forEach(host -> cluster.host(host).start(new GossipNodeOptions(staging)));
     }
 
-    /** Leaves the peers as release 0.5.0 writes them. */
+    /** Leaves the peers as they are in a directory that 0.5.0 wrote. */
     private static void removeOwnAddress(DurableCluster cluster, int... hosts) {
         for (int host : hosts) {
             HostDisk disk = cluster.host(host).disk();

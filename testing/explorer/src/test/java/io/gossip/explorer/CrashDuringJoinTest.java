@@ -28,7 +28,6 @@ class CrashDuringJoinTest {
             List<Host> hosts = List.of(simulation.addHost("a"), simulation.addHost("b"), simulation.addHost("c"));
             IntFunction<Member> start = index -> hosts.get(index)
                     .start(new GossipNodeOptions()
-                            .setDefaults("0.7")
                             .setNodeId("n" + index)
                             .setExpectedMembers(3)
                             .setSeedNodes(

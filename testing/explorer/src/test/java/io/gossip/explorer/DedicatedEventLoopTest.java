@@ -25,7 +25,7 @@ class DedicatedEventLoopTest {
             simulation.await(second::isComplete);
 
             assertThat(second.cause()).isInstanceOf(TimeoutException.class);
-            assertThat(other.manager().getNodes()).hasSize(3);
+            assertThat(other.reachable()).hasSize(3);
         });
     }
 

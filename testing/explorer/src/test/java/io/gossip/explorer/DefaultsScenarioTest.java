@@ -7,20 +7,25 @@ import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
 class DefaultsScenarioTest {
+    static List<Scenario> clusters() {
+        Scenario cluster = Scenario.of(1, 3, Seeds.ALL).with(Trait.FULL_WORKLOAD);
+        return List.of(
+                cluster,
+                cluster.with(Trait.DEFAULTS_0_6),
+                cluster.with(Trait.DEFAULTS_NONE).with(Trait.MIXED_DEFAULTS));
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"NEW_DEFAULTS", "MIXED_DEFAULTS"})
-    void pausedMembersMissNoPublicationAndStayListed(Trait defaults) {
-        Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
-                .with(Trait.FULL_WORKLOAD)
-                .with(defaults)
-                .startAll()
-                .sleep(15_000);
+    @MethodSource("clusters")
+    void pausedMembersMissNoPublicationAndStayListed(Scenario cluster) {
+        Scenario scenario = cluster.startAll().sleep(15_000);
         for (int member = 1; member <= 3; member++) {
             scenario = scenario.pause(member, 13_000).sleep(18_000);
         }

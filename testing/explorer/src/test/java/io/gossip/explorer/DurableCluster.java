@@ -10,6 +10,7 @@ import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -54,6 +55,15 @@ final class DurableCluster {
 
     static void run(Consumer<DurableCluster> body) {
         run(Long.getLong("gossip.seed", 1), body);
+    }
+
+    /** Runs twice: with the default settings, and with {@link Defaults#NONE}, where a voter that stops leaves the group. */
+    static void runWithBothDefaults(Consumer<DurableCluster> body) {
+        run(body);
+        run(cluster -> {
+            Defaults.NONE.applyTo(cluster.options);
+            body.accept(cluster);
+        });
     }
 
     static void run(long seed, Consumer<DurableCluster> body) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
@@ -216,6 +217,7 @@ class DurableGroupTest {
     @Test
     void resumedVotersAreRenewedBesideAMemberWithoutADirectory() {
         DurableCluster.run(cluster -> {
+            Defaults.NONE.applyTo(cluster.options);
             cluster.form(3);
             cluster.powerOff(0, 1, 2);
             cluster.start(0, 1);
@@ -291,6 +293,7 @@ class DurableGroupTest {
     @Test
     void membersThatLeftWaitForTheLastVoterAndNameIt() {
         DurableCluster.run(cluster -> {
+            Defaults.NONE.applyTo(cluster.options);
             cluster.form(3);
             cluster.stop(0, 1);
             cluster.add(2, 1);
@@ -309,6 +312,7 @@ class DurableGroupTest {
     @Test
     void anOperatorRestartsFromTheLatestRetiredLog() {
         DurableCluster.run(cluster -> {
+            Defaults.NONE.applyTo(cluster.options);
             cluster.form(3);
             cluster.stop(0);
             cluster.add(1, 1);
@@ -443,7 +447,7 @@ class DurableGroupTest {
     @ValueSource(booleans = {false, true})
     void theSettingIsAddedAndRemovedInRollingUpdates(boolean kills) {
         DurableCluster.run(cluster -> {
-            cluster.options.setConsistentDataDir(null);
+            cluster.options.setConsistentDataDir(null).setKeepVote(false); // as the manual says for a return to memory
             cluster.form(3);
             long expected = 5;
             for (int pass = 0; pass < 3; pass++) {
@@ -471,7 +475,7 @@ class DurableGroupTest {
     @EnumSource(StartHold.class)
     void orderedStartsThatWaitForReadinessResumeTheGroup(StartHold level) {
         for (int size : new int[] {3, 5}) {
-            DurableCluster.run(cluster -> {
+            DurableCluster.runWithBothDefaults(cluster -> {
                 int[] descending =
                         IntStream.range(0, size).map(host -> size - 1 - host).toArray();
                 cluster.options.setStartHold(level);

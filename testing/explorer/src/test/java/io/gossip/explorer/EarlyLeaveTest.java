@@ -15,7 +15,7 @@ class EarlyLeaveTest {
     @ParameterizedTest
     @CsvSource({"0, false", "1, false", "0, true", "1, true"})
     void aVoterThatStopsDuringTheFirstElectionWaitsForAPausedOne(int leaving, boolean hasLeader) {
-        DurableCluster.run(cluster -> {
+        DurableCluster.runWithBothDefaults(cluster -> {
             cluster.options.setConsistentDataDir(null);
             cluster.start(0, 1);
             cluster.simulation.network().delay(cluster.host(0), ofMillis(150));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.KeyedBus;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With {@code defaults=0.7}, elections adapt to slow members, and are otherwise as quick as without. */
+/** Elections adapt to slow members, and are otherwise as quick as without an operation timeout. */
 @Tag("slow")
 class ElectionTest {
     private static final int RUNS = Integer.getInteger("gossip.runs", 1);
@@ -36,7 +37,6 @@ class ElectionTest {
     void starvedMembersServeEveryOperationOnce(int longestPauseMillis, boolean isStarvedAtStart) {
         for (int seed = 1; seed <= RUNS; seed++) {
             DurableCluster.run(seed, cluster -> {
-                cluster.options.setDefaults("0.7");
                 List<Member> members = IntStream.range(0, 3)
                         .mapToObj(host -> cluster.launch(host, host))
                         .toList();
@@ -58,7 +58,6 @@ class ElectionTest {
     @Test
     void aGroupServesAtARoundTripAboveTheUsualElectionTimeout() {
         DurableCluster.run(cluster -> {
-            cluster.options.setDefaults("0.7");
             cluster.form(3);
 
             IntStream.range(0, 3)
@@ -74,7 +73,7 @@ class ElectionTest {
     void aFailoverWithTheLongestElectionTimeoutEndsBeforeAHoldersOperationsFail() {
         for (int seed = 1; seed <= 3 * RUNS; seed++) {
             DurableCluster.run(seed, cluster -> {
-                cluster.options.setDefaults("0.7").setConsistentDataDir(null);
+                cluster.options.setConsistentDataDir(null);
                 cluster.form(3);
                 for (int alarm = 0; alarm < 4; alarm++) {
                     cluster.member(cluster.leader(0)).pause().endAfter(ofSeconds(3));
@@ -127,7 +126,7 @@ class ElectionTest {
     void aLeadersCrashJustAfterARolloutCostsNoOtherMemberItsLock(boolean isDurable, boolean isGraceful) {
         DurableCluster.run(cluster -> {
             String directory = isDurable ? DurableCluster.DIRECTORY : null;
-            cluster.options.setDefaults("0.7").setConsistentDataDir(directory);
+            cluster.options.setConsistentDataDir(directory);
             cluster.form(3);
             cluster.options.setLiteMember(true).setConsistentDataDir(null);
             cluster.start(3);
@@ -159,15 +158,15 @@ class ElectionTest {
 
     @Test
     void keysSingletonsAndTheLeadershipLeaveALostMachineAsQuickly() {
-        Map<String, Long> before = meanFailoverMillis("0.6");
-        Map<String, Long> after = meanFailoverMillis("0.7");
-        System.out.println("Failover in ms with defaults=0.6: " + before + ", and with 0.7: " + after);
+        Map<String, Long> before = meanFailoverMillis(Defaults.V0_6);
+        Map<String, Long> after = meanFailoverMillis(Defaults.CURRENT);
+        System.out.println("Failover in ms without an operation timeout: " + before + ", and with one: " + after);
 
         assertThat(after).hasSize(3);
         before.forEach((what, millis) -> assertThat(after.get(what)).as(what).isLessThanOrEqualTo(millis * 11 / 10));
     }
 
-    private static Map<String, Long> meanFailoverMillis(String defaults) {
+    private static Map<String, Long> meanFailoverMillis(Defaults defaults) {
         int runs = 8 * RUNS;
         Map<String, Long> sums = new TreeMap<>();
         for (int seed = 1; seed <= runs; seed++) {
@@ -179,9 +178,8 @@ class ElectionTest {
     }
 
     /** Powers off a machine that leads, runs a singleton and owns a key. */
-    private static Map<String, Long> failoverMillis(Simulation simulation, String defaults) {
-        SingletonCluster cluster =
-                new SingletonCluster(simulation, 3, 1, new GossipNodeOptions().setDefaults(defaults));
+    private static Map<String, Long> failoverMillis(Simulation simulation, Defaults defaults) {
+        SingletonCluster cluster = new SingletonCluster(simulation, 3, 1, defaults.applyTo(new GossipNodeOptions()));
         Member lost = cluster.leader();
         Member other = cluster.follower();
         cluster.deploy(lost);

@@ -10,6 +10,7 @@ import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Connection.Direction;
@@ -117,8 +118,9 @@ class EventBusTest {
         "false, true, TO_SERVER",
         "false, true, TO_CLIENT"
     })
-    void aDroppedConnectionIsReplacedWithinThePingTime(boolean hasSecret, boolean isBusy, Direction direction) {
-        run(hasSecret, bus -> {
+    void withoutKeptMessagesADroppedConnectionIsReplacedWithinThePingTime(
+            boolean hasSecret, boolean isBusy, Direction direction) {
+        run(Defaults.NONE, hasSecret, bus -> {
             bus.stream(1);
             Connection dead = bus.connections().get(0);
             dead.drop(direction);
@@ -318,7 +320,11 @@ class EventBusTest {
     }
 
     private void run(boolean hasSecret, Consumer<Bus> body) {
-        GossipNodeOptions options = new GossipNodeOptions()
+        run(Defaults.CURRENT, hasSecret, body);
+    }
+
+    private void run(Defaults defaults, boolean hasSecret, Consumer<Bus> body) {
+        GossipNodeOptions options = defaults.applyTo(new GossipNodeOptions())
                 .setMaxBusQueueBytes(LIMIT)
                 .setPhiThreshold(1_000)
                 .setSecretFile(hasSecret ? secretFile : null);

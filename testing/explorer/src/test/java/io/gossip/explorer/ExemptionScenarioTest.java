@@ -80,6 +80,7 @@ class ExemptionScenarioTest {
     void aMemberThatResumesOutOfContactStillSendsRequestsToALostMachine() {
         Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
                 .withoutConsistentData()
+                .with(Trait.DEFAULTS_NONE)
                 .startAll()
                 .sleep(6_000)
                 .isolate(1, 43_000)
@@ -168,7 +169,6 @@ class ExemptionScenarioTest {
     void aRemovalThatIsPendingWhenTheFallbackBeginsIsNotPublished() {
         Scenario scenario = Scenario.of(1, 5, Seeds.ALL)
                 .withoutConsistentData()
-                .with(Trait.PATIENT_DEFAULTS)
                 .startAll()
                 .sleep(2_000)
                 .split(3, 28_000)
@@ -193,7 +193,7 @@ class ExemptionScenarioTest {
     @Test
     void aSuspendProlongsTheWaitForTheFirstBootstrap() {
         Scenario scenario = Scenario.of(1, 3, Seeds.NAME)
-                .with(Trait.NEW_DEFAULTS)
+                .with(Trait.DEFAULTS_0_6)
                 .start(1)
                 .awaitReady(1)
                 .sleep(5_000)
@@ -275,7 +275,7 @@ class ExemptionScenarioTest {
     private static Scenario withAbsentVoter() {
         return Scenario.of(1, 3, Seeds.ALL)
                 .with(Trait.DISKS)
-                .with(Trait.NEW_DEFAULTS)
+                .with(Trait.DEFAULTS_0_6)
                 .startAll()
                 .sleep(500)
                 .powerOff(3)
@@ -328,7 +328,6 @@ class ExemptionScenarioTest {
         Scenario scenario = Scenario.of(1, 5, Seeds.ALL)
                 .withoutConsistentData()
                 .with(Trait.FULL_WORKLOAD)
-                .with(Trait.PATIENT_DEFAULTS)
                 .startAll()
                 .forgetIdle(3, 21_000)
                 .sleep(30_000)

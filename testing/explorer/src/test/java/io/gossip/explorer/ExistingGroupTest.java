@@ -4,6 +4,7 @@ package io.gossip.explorer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.ConsistentData;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that must not bootstrap, because a group exists. One that uses another directory is like one whose volume is not mounted. */
@@ -32,14 +34,16 @@ class ExistingGroupTest {
         assertThat(cluster.status(host).trouble()).contains("existing-group");
     }
 
-    @Test
-    void membersWithoutTheirVolumesWaitAndResumeWithThem() {
+    @ParameterizedTest
+    @CsvSource({"CURRENT, 180", "NONE, 25"})
+    void membersWithoutTheirVolumesWaitAndResumeWithThem(Defaults defaults, int limitSeconds) {
         DurableCluster.run(cluster -> {
+            defaults.applyTo(cluster.options);
             cluster.form(3);
             restartWithoutVolumes(cluster);
             Future<Long> invoice =
                     cluster.submit(0, data -> data.counter("counter").incrementAndGet());
-            cluster.await(invoice::isComplete);
+            cluster.simulation.runUntil(invoice::isComplete, Duration.ofSeconds(limitSeconds));
             assertThat(invoice.cause()).hasMessageContaining("existing-group").hasMessageNotContaining("--allow-empty");
 
             cluster.stop(0, 1);

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ExitHandoverTest {
     private static List<Member> start(Fleet fleet, int size) {
-        fleet.options.setDefaults("0.6");
         fleet.start(size, 0);
         fleet.increment(fleet.data.get(0));
         fleet.put(fleet.data.get(0), Fleet.SESSIONS, "alice");
@@ -67,7 +66,7 @@ class ExitHandoverTest {
     @Test
     void theOnlyDataMemberDoesNotWaitForASilentWorker() {
         Fleet.run(1, fleet -> {
-            fleet.options.setDefaults("0.6").setExpectedMembers(1);
+            fleet.options.setExpectedMembers(1);
             fleet.start(1, 1);
             fleet.workers.get(0).pause();
 
@@ -165,7 +164,7 @@ class ExitHandoverTest {
     @ValueSource(booleans = {false, true})
     void theExitWaitsUntilAnHeirHasTheEntries(boolean isPeerPortBlocked) {
         Fleet.run(1, fleet -> {
-            fleet.options.setDefaults("0.6").setExpectedMembers(null);
+            fleet.options.setExpectedMembers(null);
             fleet.start(2, 0);
             Member exiting = fleet.data.get(0);
             if (isPeerPortBlocked) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member in the gossip fallback serves as soon as it has its peers' writes, and no sooner. All times are virtual. */
@@ -51,11 +53,15 @@ class FallbackSyncTest {
 
     /** Runs a scenario with a pair of members that cannot connect, and have one session. */
     private static void run(boolean hasSecret, BiConsumer<Simulation, List<Member>> scenario) {
+        run(Defaults.CURRENT, hasSecret, scenario);
+    }
+
+    private static void run(Defaults defaults, boolean hasSecret, BiConsumer<Simulation, List<Member>> scenario) {
         for (int randomSeed = 1; randomSeed <= RUNS; randomSeed++) {
             Simulation.run(randomSeed, simulation -> {
                 List<Host> hosts = hosts(simulation, 2);
                 hosts.forEach(host -> host.block(Port.PEER));
-                GossipNodeOptions options = options(hosts).setMaxDatagramBytes(1_400);
+                GossipNodeOptions options = defaults.applyTo(options(hosts)).setMaxDatagramBytes(1_400);
                 if (hasSecret) {
                     options.setSecretFile(secretFile);
                 }
@@ -178,9 +184,9 @@ class FallbackSyncTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aMemberThatWasDeclaredDeadGetsTheWritesThatWereNotPublished(boolean hasSecret) {
-        run(hasSecret, (simulation, members) -> {
+    @CsvSource({"CURRENT, false", "NONE, false", "NONE, true"})
+    void aMemberThatWasDeclaredDeadGetsTheWritesThatWereNotPublished(Defaults defaults, boolean hasSecret) {
+        run(defaults, hasSecret, (simulation, members) -> {
             Fault pause = members.get(0).pause();
             simulation.await(() -> members.get(1).manager().getNodes().size() == 1);
             simulation.await(call(members.get(1), map -> map.remove("session")));

@@ -8,6 +8,7 @@ import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -49,6 +50,15 @@ final class Fleet {
 
     static void run(long randomSeed, Consumer<Fleet> body) {
         Simulation.run(randomSeed, simulation -> body.accept(new Fleet(simulation)));
+    }
+
+    /** Runs twice: with the default settings, and with {@link Defaults#NONE}. */
+    static void runWithBothDefaults(long randomSeed, Consumer<Fleet> body) {
+        run(randomSeed, body);
+        run(randomSeed, fleet -> {
+            Defaults.NONE.applyTo(fleet.options);
+            body.accept(fleet);
+        });
     }
 
     /** Adds members, and lets the cluster settle. */

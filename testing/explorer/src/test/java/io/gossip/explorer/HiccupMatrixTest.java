@@ -78,7 +78,6 @@ class HiccupMatrixTest {
         Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef".repeat(4));
         Fleet.run(seed, fleet -> {
             fleet.options
-                    .setDefaults("0.7")
                     .setConsistentDataDir(setup == Setup.DURABLE ? "/data" : null)
                     .setSecretFile(setup == Setup.SECRET ? secret.toString() : null);
             fleet.start(3, setup == Setup.LITE ? 1 : 0);

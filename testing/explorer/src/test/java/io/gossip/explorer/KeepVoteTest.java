@@ -25,7 +25,7 @@ class KeepVoteTest {
 
     private static void run(boolean keepsVote, Consumer<DurableCluster> body) {
         DurableCluster.run(cluster -> {
-            cluster.options.setDefaults("0.6").setKeepVote(keepsVote);
+            cluster.options.setKeepVote(keepsVote);
             cluster.form(3);
             body.accept(cluster);
         });
@@ -122,7 +122,6 @@ class KeepVoteTest {
     @Test
     void aWorkerThatWasAmongTheFirstVotersGivesWayToADurableMember() {
         DurableCluster.run(cluster -> {
-            cluster.options.setDefaults("0.6");
             startInMemory(cluster, 3);
             cluster.start(0, 1);
             cluster.awaitVoters(0, 3);

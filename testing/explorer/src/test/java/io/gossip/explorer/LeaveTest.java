@@ -292,7 +292,7 @@ class LeaveTest {
     @ParameterizedTest(name = "the heir uses consistent data: {0}")
     @ValueSource(booleans = {true, false})
     void theLastVoterServesWhileItWaitsForAnHeir(boolean canVote) {
-        Fleet.run(40293, fleet -> {
+        Fleet.runWithBothDefaults(40293, fleet -> {
             Simulation simulation = fleet.simulation;
             fleet.options.setExpectedMembers(2);
             fleet.start(2, 1);
@@ -348,7 +348,6 @@ class LeaveTest {
                 }));
     }
 
-    /** Releases 0.2.0 and 0.3.0 announce nothing before they go, unless they have consumers. */
     @Test
     void aReaderThatAcknowledgesAndGoesWithoutAnAnnouncementIsNoHeir() {
         Simulation.run(

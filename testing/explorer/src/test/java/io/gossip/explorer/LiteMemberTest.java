@@ -9,6 +9,7 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -135,9 +136,9 @@ class LiteMemberTest {
     }
 
     @Test
-    void isNeverHeld() {
+    void isNeverHeldWithoutHoldIsolated() {
         Fleet.run(1, fleet -> {
-            fleet.options.setStartHold(StartHold.STRICT);
+            Defaults.NONE.applyTo(fleet.options).setStartHold(StartHold.STRICT);
             fleet.start(3, 0);
             fleet.simulation
                     .network()
@@ -347,7 +348,7 @@ class LiteMemberTest {
     @EnumSource
     void aDurableGroupResumesWithItsLock(End end) {
         for (int seed = 1; seed <= RUNS; seed++) {
-            Fleet.run(seed, fleet -> {
+            Fleet.runWithBothDefaults(seed, fleet -> {
                 fleet.options.setConsistentDataDir("/data").setLockLease(ofSeconds(60));
                 fleet.start(3, 1);
                 Member worker = fleet.workers.get(0);
@@ -369,7 +370,7 @@ class LiteMemberTest {
     @EnumSource
     void aDurableGroupWaitsForTheLeaseOfAWorkerThatIsCutOff(End end) {
         for (int seed = 1; seed <= RUNS; seed++) {
-            Fleet.run(seed, fleet -> {
+            Fleet.runWithBothDefaults(seed, fleet -> {
                 fleet.options.setConsistentDataDir("/data").setLockLease(ofSeconds(20));
                 fleet.start(3, 1);
                 Member worker = fleet.workers.get(0);

@@ -10,6 +10,7 @@ import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.state.KeyChange;
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
@@ -173,16 +174,12 @@ class LostMachineTest {
                 .isGreaterThan(ofSeconds(20));
     }
 
-    private static GossipNodeOptions tolerant() {
-        return new GossipNodeOptions().setDefaults("0.6");
-    }
-
     /** Of three adjacent members, the middle one has no running neighbour. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void withAPauseTimeoutLongPausesCauseNoFalsePositive(int together) {
         Simulation.run(1, simulation -> {
-            Cluster cluster = new Cluster(simulation, MEMBERS, tolerant());
+            Cluster cluster = new Cluster(simulation, MEMBERS, new GossipNodeOptions());
             for (int seconds : List.of(14, 10, 6)) {
                 cluster.members
                         .subList(2, 2 + together)
@@ -198,7 +195,7 @@ class LostMachineTest {
     @CsvSource({"kill, 3, 1", "kill, 12, 1", "cut, 3, 4", "cut, 9, 4", "nothing, 14, 5"})
     void aPauseEndsInDeathAfterACrashALossOrTheTimeout(String fault, int pausedSeconds, int withinSeconds) {
         Simulation.run(1, simulation -> {
-            Cluster cluster = new Cluster(simulation, 6, tolerant());
+            Cluster cluster = new Cluster(simulation, 6, new GossipNodeOptions());
             Member member = cluster.members.get(2);
             member.pause();
             simulation.sleep(ofSeconds(pausedSeconds));
@@ -217,8 +214,8 @@ class LostMachineTest {
     @Test
     @Tag("long")
     void withAPauseTimeoutLossesAndCrashesAreDetectedAsQuickly() {
-        List<Duration> without = meanTimesBesideAPause(new GossipNodeOptions());
-        List<Duration> with = meanTimesBesideAPause(tolerant());
+        List<Duration> without = meanTimesBesideAPause(Defaults.NONE.applyTo(new GossipNodeOptions()));
+        List<Duration> with = meanTimesBesideAPause(new GossipNodeOptions());
         System.out.println(MEMBERS + " members detect a loss and a crash in " + with
                 + ", and without a pause timeout in " + without);
 

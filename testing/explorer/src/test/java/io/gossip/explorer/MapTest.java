@@ -13,6 +13,7 @@ import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -73,7 +74,8 @@ class MapTest {
     @Test
     void aClearThatTimesOutHasRemovedEveryKeyAtTheWriter() {
         Simulation.run(1, simulation -> {
-            List<Member> members = cluster(simulation, 2, options -> options.setPhiThreshold(1_000));
+            List<Member> members = cluster(
+                    simulation, 2, options -> Defaults.NONE.applyTo(options).setPhiThreshold(1_000));
             Member writer = members.get(0);
             simulation.await(call(writer, map -> forKeys(2_500, key -> map.put(key, KILOBYTE))));
             members.get(1).pause();
@@ -184,8 +186,8 @@ class MapTest {
     }
 
     private static void assertOnlyTheLogoutHolds(Simulation simulation, List<Member> members) {
-        simulation.await(() ->
-                members.stream().allMatch(member -> member.manager().getNodes().size() == members.size()));
+        simulation.await(
+                () -> members.stream().allMatch(member -> member.reachable().size() == members.size()));
         simulation.sleep(ofSeconds(3));
         for (Member member : members) {
             assertThat(read(simulation, member, "logged out")).isNull();

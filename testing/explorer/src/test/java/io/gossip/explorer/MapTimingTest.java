@@ -10,6 +10,7 @@ import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -127,7 +128,7 @@ class MapTimingTest {
     void reportsEveryTimeoutThatAFrozenMemberCauses() {
         Simulation.run(1, simulation -> {
             Sessions sessions = new Sessions(simulation);
-            sessions.options.setPhiThreshold(1_000);
+            Defaults.NONE.applyTo(sessions.options).setPhiThreshold(1_000);
             Member writer = sessions.start("writer");
             Member frozen = sessions.start("frozen");
             Buffer value = sessions.value(10);

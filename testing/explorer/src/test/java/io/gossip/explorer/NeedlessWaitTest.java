@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.core.engine.ProtocolChoice;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member does not wait for something that cannot respond, and still waits for what can. All times are virtual. */
@@ -77,7 +79,7 @@ class NeedlessWaitTest {
     }
 
     private static void awaitMembers(Simulation simulation, Member observer, int count) {
-        simulation.await(() -> observer.manager().getNodes().size() == count);
+        simulation.await(() -> observer.reachable().size() == count);
     }
 
     @Test
@@ -91,10 +93,11 @@ class NeedlessWaitTest {
         });
     }
 
-    @Test
-    void aNewMemberDoesNotMakeOneThatResumesWaitForALostMachine() {
+    @ParameterizedTest
+    @EnumSource(names = {"CURRENT", "NONE"})
+    void aNewMemberDoesNotMakeOneThatResumesWaitForALostMachine(Defaults defaults) {
         Simulation.run(1, simulation -> {
-            GossipNodeOptions options = new GossipNodeOptions();
+            GossipNodeOptions options = defaults.applyTo(new GossipNodeOptions());
             List<Member> members = cluster(simulation, 3, options);
             members.get(2).host().powerOff();
             awaitMembers(simulation, members.get(1), 2);

@@ -5,18 +5,21 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.ClusterTest;
 import io.gossip.junit.TestCluster;
 import io.gossip.junit.TestMember;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.NodeListener;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What {@code getNodes()} and a {@code NodeListener} say about a member that fails. */
@@ -42,8 +45,8 @@ class NodeLeftTest {
         }
     }
 
-    private static Watch start(TestCluster cluster, @Nullable String defaults) {
-        cluster.options().setDefaults(defaults).setExpectedMembers(null);
+    private static Watch start(TestCluster cluster, Defaults defaults) {
+        defaults.applyTo(cluster.options()).setExpectedMembers(null);
         List<TestMember> members = cluster.start();
         cluster.runFor(ofSeconds(10));
         Watch watch = new Watch(
@@ -53,8 +56,8 @@ class NodeLeftTest {
     }
 
     @ClusterTest
-    void aSilentMemberLosesItsRoutesButStaysListed(TestCluster cluster) {
-        Watch watch = start(cluster, "0.6");
+    void withoutKeptMessagesASilentMemberLosesItsRoutesButStaysListed(TestCluster cluster) {
+        Watch watch = start(cluster, Defaults.V0_6);
         cluster.await(watch.victim
                 .vertx()
                 .eventBus()
@@ -82,7 +85,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void aMemberLeavesAfterTheDelayAndMayStillReturn(TestCluster cluster) {
-        Watch watch = start(cluster, "0.6");
+        Watch watch = start(cluster, Defaults.CURRENT);
 
         cluster.partition(watch.victim);
         cluster.runFor(ofSeconds(60));
@@ -99,8 +102,8 @@ class NodeLeftTest {
     }
 
     @ClusterTest
-    void withoutTheDefaultsAMemberLeavesWhenItIsDeclaredDead(TestCluster cluster) {
-        Watch watch = start(cluster, null);
+    void withoutTheDelayAMemberLeavesWhenItIsDeclaredDead(TestCluster cluster) {
+        Watch watch = start(cluster, Defaults.NONE);
 
         cluster.partition(watch.victim);
         cluster.runFor(ofSeconds(6));
@@ -111,7 +114,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void aLeaveAndACrashAreReportedAtOnce(TestCluster cluster) {
-        Watch watch = start(cluster, "0.6");
+        Watch watch = start(cluster, Defaults.CURRENT);
 
         cluster.await(watch.victim.stop());
         cluster.runFor(ofSeconds(1));
@@ -124,7 +127,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void aNewGenerationEndsTheWait(TestCluster cluster) {
-        Watch watch = start(cluster, "0.6");
+        Watch watch = start(cluster, Defaults.CURRENT);
         watch.victim.powerOff();
         cluster.heal();
         assertThat(watch.isListed()).isTrue();
@@ -137,7 +140,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void aPauseOfTheObserverDoesNotUseUpTheDelay(TestCluster cluster) {
-        Watch watch = start(cluster, "0.6");
+        Watch watch = start(cluster, Defaults.CURRENT);
         cluster.partition(watch.victim);
         cluster.runFor(ofSeconds(10));
 
@@ -149,26 +152,30 @@ class NodeLeftTest {
         assertThat(watch.events).isEmpty();
     }
 
-    @ClusterTest
-    void aRollingUpdateAdoptsTheDefaults(TestCluster cluster) {
-        List<TestMember> members = cluster.start();
-        cluster.options().setDefaults("0.6");
-        long count = 0;
-        for (TestMember member : members) {
-            cluster.await(member.stop());
-            cluster.await(member.restart());
-            assertThat(cluster.<Long>await(member.vertx()
-                            .sharedData()
-                            .getCounter("starts")
-                            .compose(starts -> starts.incrementAndGet())))
-                    .isEqualTo(++count);
-        }
+    @Test
+    void aRollingUpdateAdoptsTheDefaults() {
+        Fleet.run(1, fleet -> {
+            for (int i = 0; i < 3; i++) {
+                Host host = fleet.newHost("data");
+                fleet.data.add(host.start(
+                        Defaults.NONE.applyTo(new GossipNodeOptions(fleet.options).setNodeId(host.toString()))));
+            }
+            fleet.start(0, 0);
+            for (int i = 0; i < 3; i++) {
+                Member old = fleet.data.get(i);
+                fleet.simulation.await(old.stop());
+                Member updated = fleet.launch(old.host());
+                fleet.data.set(i, updated);
+                fleet.simulation.await(updated.ready());
+                assertThat(fleet.increment(updated)).isEqualTo(i + 1);
+            }
 
-        cluster.partition(members.get(2));
-        cluster.runFor(ofSeconds(20));
-
-        assertThat(members)
-                .allSatisfy(member -> assertThat(member.manager().getNodes()).hasSize(3));
+            fleet.simulation.network().partition(List.of(fleet.data.get(2).host()));
+            fleet.simulation.sleep(ofSeconds(20));
+            assertThat(fleet.data)
+                    .allSatisfy(
+                            member -> assertThat(member.manager().getNodes()).hasSize(3));
+        });
     }
 
     /** Only the two neighbours are refused before the block. */
@@ -177,7 +184,7 @@ class NodeLeftTest {
         Expect.passes(
                 Scenario.of(1, 5, Seeds.ALL)
                         .withoutConsistentData()
-                        .with(Trait.NEW_DEFAULTS)
+                        .with(Trait.DEFAULTS_0_6)
                         .startAll()
                         .sleep(6_000)
                         .kill(1)
@@ -192,7 +199,7 @@ class NodeLeftTest {
     void aPredecessorThatStillSeemsLiveDoesNotEndTheDelayOfItsSilentSuccessor() {
         Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
                 .withoutConsistentData()
-                .with(Trait.NEW_DEFAULTS)
+                .with(Trait.DEFAULTS_0_6)
                 .with(Trait.FULL_WORKLOAD)
                 .startAll()
                 .sleep(5_000)

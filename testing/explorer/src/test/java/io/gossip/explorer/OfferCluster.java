@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Simulated processes with a {@link GossipVerticle} and the recommended defaults. The first host is the seed node. */
+/** Simulated processes with a {@link GossipVerticle}. The first host is the seed node. */
 final class OfferCluster {
     enum Kind {
         VERTICLE,
@@ -59,7 +59,6 @@ final class OfferCluster {
     GossipOptions options(Host host) {
         return new GossipOptions()
                 .setNode(new GossipNodeOptions()
-                        .setDefaults("0.7")
                         .setNodeId(host.toString())
                         .setListenAddress(host.gossipAddress())
                         .addSeedNode(hosts.get(0).gossipAddress()));

@@ -9,6 +9,7 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.OverloadedException;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.internal.simulation.Member;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -16,15 +17,15 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Where the waiting of {@code operation-timeout} ends. */
 class OperationTimeoutTest {
-    private static Member start(Fleet fleet, String defaults) {
-        fleet.options.setDefaults(defaults);
+    private static Member start(Fleet fleet, Defaults defaults) {
+        defaults.applyTo(fleet.options);
         fleet.start(3, 0);
         fleet.increment(fleet.data.get(0));
         return fleet.data.get(0);
@@ -50,7 +51,7 @@ class OperationTimeoutTest {
     @Test
     void healthAndWebSessionsDoNotWaitWithAnOperation() {
         Fleet.run(1, fleet -> {
-            Member member = start(fleet, "0.7");
+            Member member = start(fleet, Defaults.CURRENT);
             isolate(fleet, member);
             Future<Long> operation = member.call(OperationTimeoutTest::increment);
 
@@ -67,8 +68,8 @@ class OperationTimeoutTest {
 
     @Test
     void anIsolatedMemberStopsNoLaterThanWithoutTheSetting() {
-        Map<String, Long> ticks = new HashMap<>();
-        for (String defaults : List.of("0.6", "0.7")) {
+        Map<Defaults, Long> ticks = new EnumMap<>(Defaults.class);
+        for (Defaults defaults : List.of(Defaults.V0_6, Defaults.CURRENT)) {
             Fleet.run(1, fleet -> {
                 Member member = start(fleet, defaults);
                 isolate(fleet, member);
@@ -91,13 +92,13 @@ class OperationTimeoutTest {
                 ticks.put(defaults, Math.round((fleet.simulation.nowNanos() - beginNanos) / 1e8));
             });
         }
-        assertThat(ticks.get("0.7")).isLessThanOrEqualTo(ticks.get("0.6"));
+        assertThat(ticks.get(Defaults.CURRENT)).isLessThanOrEqualTo(ticks.get(Defaults.V0_6));
     }
 
     @Test
     void theLeftoverCallbackOfAStoppedSingletonDoesNotWait() {
         Fleet.run(1, fleet -> {
-            Member member = start(fleet, "0.7");
+            Member member = start(fleet, Defaults.CURRENT);
             List<Context> instances = new ArrayList<>();
             String id = fleet.at(
                     member,
@@ -122,7 +123,7 @@ class OperationTimeoutTest {
     @Test
     void aTimeoutAfterAPauseNamesThePause() {
         Fleet.run(1, fleet -> {
-            String leader = fleet.group(start(fleet, "0.6")).leader();
+            String leader = fleet.group(start(fleet, Defaults.V0_6)).leader();
             Member member = fleet.data.stream()
                     .filter(other -> !other.host().toString().equals(leader))
                     .findFirst()

@@ -51,7 +51,7 @@ class OutOfContactTest {
     }
 
     private static boolean sees(Member observer, Member other) {
-        return observer.manager().getNodes().contains(other.manager().getNodeId());
+        return observer.reachable().contains(other.manager().getNodeId());
     }
 
     private static List<String> lagging(Member writer) {

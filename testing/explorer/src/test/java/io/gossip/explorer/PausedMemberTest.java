@@ -15,6 +15,7 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.eventbus.resolver.GossipAddressResolver;
 import io.gossip.eventbus.resolver.ServiceAddress;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What applications see while a member is paused. {@link LostMachineTest} covers the detection itself. */
@@ -119,9 +121,10 @@ class PausedMemberTest {
         });
     }
 
-    @Test
-    void locksMapsAndJoinsDoNotWaitForTheTimeout() {
-        run(shop -> {
+    @ParameterizedTest
+    @EnumSource(names = {"CURRENT", "V0_6"})
+    void locksMapsAndJoinsDoNotWaitForTheTimeout(Defaults defaults) {
+        run(defaults, shop -> {
             shop.simulation.await(shop.paused.call(vertx -> vertx.sharedData().getLock("lock")));
             shop.paused.pause();
             Future<?> lock = shop.sender.call(vertx -> vertx.sharedData().getLock("lock"));
@@ -138,17 +141,22 @@ class PausedMemberTest {
             assertThat(shop.shown()).matches(member -> !member.isLive() && !member.isPaused());
             Future<String> request = shop.request("m1");
             shop.simulation.sleep(ofMillis(100));
-            assertThat(request.failed()).isTrue();
+            assertThat(request.failed()).isEqualTo(defaults == Defaults.V0_6); // otherwise it waits for the member
         });
     }
 
     private static void run(Consumer<Shop> test) {
-        Simulation.run(1, simulation -> test.accept(new Shop(simulation)));
+        run(Defaults.CURRENT, test);
+    }
+
+    private static void run(Defaults defaults, Consumer<Shop> test) {
+        Simulation.run(1, simulation -> test.accept(new Shop(simulation, defaults)));
     }
 
     /** Three members that serve requests, keys and a service, as the first one sees them. */
     private static final class Shop {
         final Simulation simulation;
+        final Defaults defaults;
         final Member sender;
         final Member paused;
         final ServiceRegistry services;
@@ -156,7 +164,8 @@ class PausedMemberTest {
         private final List<Host> hosts = new ArrayList<>();
         private final ClusterView view;
 
-        Shop(Simulation simulation) {
+        Shop(Simulation simulation, Defaults defaults) {
+            this.defaults = defaults;
             this.simulation = simulation;
             sender = start();
             paused = start();
@@ -174,8 +183,7 @@ class PausedMemberTest {
             String name = "m" + hosts.size();
             Host host = simulation.addHost(name);
             hosts.add(host);
-            return host.start(new GossipNodeOptions()
-                    .setDefaults("0.6")
+            return host.start(defaults.applyTo(new GossipNodeOptions())
                     .setNodeId(name)
                     .setExpectedMembers(3)
                     .addSeedNode(hosts.get(0).gossipAddress()));

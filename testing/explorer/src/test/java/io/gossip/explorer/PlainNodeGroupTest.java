@@ -5,6 +5,7 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.ConsistentData;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -108,9 +109,14 @@ class PlainNodeGroupTest {
             DatagramSocket silent = simulation.await(
                     stranger.call(vertx -> vertx.createDatagramSocket().listen(9000, "127.0.0.1")));
             String seed = "127.0.0.1:9000";
-            Node first =
-                    Node.launch(simulation, host, options(0).addSeedNode(seed).setExpectedMembers(3));
-            Node.launch(simulation, host, options(1).addSeedNode(seed).setExpectedMembers(3));
+            Node first = Node.launch(
+                    simulation,
+                    host,
+                    Defaults.NONE.applyTo(options(0)).addSeedNode(seed).setExpectedMembers(3));
+            Node.launch(
+                    simulation,
+                    host,
+                    Defaults.NONE.applyTo(options(1)).addSeedNode(seed).setExpectedMembers(3));
 
             Future<Long> read = first.submit(data -> data.counter("c").get());
             simulation.await(read::isComplete);

@@ -3,6 +3,7 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.run.Runner;
 import io.gossip.junit.internal.simulation.Simulation;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs {@link PowerCuts}. {@code gossip.cuts} is the number of cuts, and {@code gossip.randomSeed} the seed of the first cluster. A
- * single cluster that fails prints its timeline.
+ * single cluster that fails prints its timeline. With an even seed, members have {@link Defaults#NONE}, so that every stop changes the voters.
  */
 @Tag("slow")
 class PowerCutTest {
@@ -29,7 +30,8 @@ class PowerCutTest {
         for (int done = 0; done < CUTS; done += CUTS_PER_CLUSTER) {
             long seed = FIRST_SEED + done / CUTS_PER_CLUSTER;
             try {
-                Simulation.run(seed, simulation -> run(simulation, counts));
+                Simulation.run(
+                        seed, simulation -> run(simulation, seed % 2 == 0 ? Defaults.NONE : Defaults.CURRENT, counts));
             } catch (AssertionError | RuntimeException failure) {
                 failures.add(seed);
                 System.out.println(
@@ -45,9 +47,9 @@ class PowerCutTest {
         }
     }
 
-    private static void run(Simulation simulation, Map<String, Integer> counts) {
+    private static void run(Simulation simulation, Defaults defaults, Map<String, Integer> counts) {
         try {
-            new PowerCuts(simulation, counts).run(CUTS_PER_CLUSTER);
+            new PowerCuts(simulation, defaults, counts).run(CUTS_PER_CLUSTER);
             assertThat(simulation.timeline().entries())
                     .filteredOn(Runner::isBug)
                     .isEmpty();

@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.message.VoterId;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.run.RaftProbe;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
@@ -97,13 +98,15 @@ final class PowerCuts {
     private final Simulation simulation;
     private final SplittableRandom random;
     private final Map<String, Integer> counts;
+    private final Defaults defaults;
     private final Ledger ledger;
     private final int size;
     private final List<Server> servers = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     private int moves;
 
-    PowerCuts(Simulation simulation, Map<String, Integer> counts) {
+    PowerCuts(Simulation simulation, Defaults defaults, Map<String, Integer> counts) {
+        this.defaults = defaults;
         this.simulation = simulation;
         this.random = simulation.random("power cuts");
         this.counts = counts;
@@ -112,7 +115,7 @@ final class PowerCuts {
     }
 
     private Member launch(String name, Host host) {
-        return host.start(new GossipNodeOptions()
+        return host.start(defaults.applyTo(new GossipNodeOptions())
                 .setNodeId(name)
                 .addSeedNode("members.test:7280")
                 .setExpectedMembers(size)

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@link ServiceRegistry#httpClient} under faults, on separate hosts with the recommended defaults. */
+/** Tests {@link ServiceRegistry#httpClient} under faults, on separate hosts. */
 @Tag("slow")
 class ServiceClientTest {
     private static final int PORT = 8080;
@@ -374,7 +374,6 @@ class ServiceClientTest {
 
         void join(Member member) {
             GossipNodeOptions node = new GossipNodeOptions()
-                    .setDefaults("0.7")
                     .setListenAddress(member.host().gossipAddress())
                     .addSeedNode(caller.host().gossipAddress());
             simulation.await(

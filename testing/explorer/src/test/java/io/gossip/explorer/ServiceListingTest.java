@@ -191,7 +191,6 @@ class ServiceListingTest {
 
         Member start(Host host) {
             GossipNodeOptions node = new GossipNodeOptions()
-                    .setDefaults("0.7")
                     .setListenAddress(host.gossipAddress())
                     .addSeedNode(seedHost.gossipAddress());
             GossipOptions options = new GossipOptions().setNode(node).setRequiredKeys(requiredKeys);

@@ -162,7 +162,7 @@ class SessionDifferentialTest {
         Map<String, Integer> counts = new TreeMap<>();
         List<String> unexplained = new ArrayList<>();
         Set<Object> results = new HashSet<>();
-        Shop.run(kind, options -> options.setDefaults("0.7"), shop -> {
+        Shop.run(kind, shop -> {
             serve(shop, 0, LOCAL_PORT, LocalSessionStore::create);
             ScriptedBrowser local = new ScriptedBrowser(shop, LOCAL_PORT, 1);
             ScriptedBrowser clustered = new ScriptedBrowser(shop, CLUSTER_PORT, 3);

@@ -6,6 +6,7 @@ import static io.gossip.explorer.Shop.Kind.EVENTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.status.Health;
+import io.gossip.explorer.run.Defaults;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Neither a pause nor a limit undoes a logout, or stores a part of a refused write. */
 @Tag("slow")
@@ -32,7 +33,7 @@ class SessionSafetyTest {
 
     @Test
     void aLoginAtAPausedMemberEndsWithItsSibling() {
-        run("0.7", shop -> {
+        run(Defaults.CURRENT, shop -> {
             for (int i = 0; i < 16; i++) {
                 String old = guest(shop);
                 Session first = logIn(shop.load(0, old), "ada");
@@ -57,8 +58,8 @@ class SessionSafetyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.6", "0.7"})
-    void aChainOfNewIdsLastsUnlessItsFirstIdIsLoggedOut(String defaults) {
+    @EnumSource(names = {"CURRENT", "V0_6"})
+    void aChainOfNewIdsLastsUnlessItsFirstIdIsLoggedOut(Defaults defaults) {
         run(defaults, shop -> {
             for (int i = 0; i < 12; i++) {
                 boolean logsOut = i < 6;
@@ -85,9 +86,10 @@ class SessionSafetyTest {
         });
     }
 
-    @Test
-    void aFullMapKeepsNoEarlierIdentity() {
-        run("0.6", shop -> {
+    @ParameterizedTest
+    @EnumSource(names = {"CURRENT", "V0_6"})
+    void aFullMapKeepsNoEarlierIdentity(Defaults defaults) {
+        run(defaults, shop -> {
             Session ada = logIn(shop.load(0, guest(shop)), "ada").put("otpPending", true);
             shop.store(0, ada);
             Session bob = logIn(shop.load(1, ada.id()), "bob").put("otpPending", null);
@@ -116,7 +118,7 @@ class SessionSafetyTest {
 
     @Test
     void aLaterFlushStoresNoPartOfARefusedWrite() {
-        run("0.6", shop -> {
+        run(Defaults.V0_6, shop -> {
             String id = guest(shop);
             Session order = shop.load(1, id).put("basket", 2).put("items", 1);
             Session withUser = setUser(shop.load(1, id), "ada").put("basket", 3);
@@ -134,7 +136,7 @@ class SessionSafetyTest {
 
     @Test
     void aSlowLoginFailsAfterTheTombstoneOfALogoutWasEvicted() {
-        run("0.7", shop -> {
+        run(Defaults.CURRENT, shop -> {
             List<Session> slow = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 String old = guest(shop);
@@ -157,9 +159,10 @@ class SessionSafetyTest {
         });
     }
 
-    @Test
-    void aNewIdSurvivesTheEvictionOfItsOldIdsTombstone() {
-        run("0.6", shop -> {
+    @ParameterizedTest
+    @EnumSource(names = {"CURRENT", "V0_6"})
+    void aNewIdSurvivesTheEvictionOfItsOldIdsTombstone(Defaults defaults) {
+        run(defaults, shop -> {
             for (int i = 0; i < 40; i++) {
                 // Only a few tombstones of such long ids fit, so that a new one is often evicted at once.
                 Session session = shop.at(0, store -> Future.succeededFuture(store.createSession(HOUR, 20_000)));
@@ -175,7 +178,7 @@ class SessionSafetyTest {
 
     @Test
     void notesEndWithTheirSessions() {
-        run("0.7", shop -> {
+        run(Defaults.CURRENT, shop -> {
             for (String end : List.of("logout", "new id", "clear")) {
                 String old = guest(shop);
                 Session first = logIn(shop.load(0, old), "ada");
@@ -201,8 +204,8 @@ class SessionSafetyTest {
         });
     }
 
-    private static void run(String defaults, Consumer<Shop> body) {
-        Shop.run(EVENTUAL, options -> options.setDefaults(defaults).setMaxMapBytes(1L << 20), body);
+    private static void run(Defaults defaults, Consumer<Shop> body) {
+        Shop.run(EVENTUAL, options -> defaults.applyTo(options).setMaxMapBytes(1L << 20), body);
     }
 
     private static boolean exists(Shop shop, String id) {

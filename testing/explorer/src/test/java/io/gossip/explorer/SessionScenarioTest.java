@@ -11,6 +11,7 @@ import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
+import io.gossip.explorer.scenario.Trait;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -288,6 +289,7 @@ class SessionScenarioTest {
     void operationsFailInsteadOfWaitingForALongCatchUp() {
         Outcome outcome = passes(
                 cluster(2, Seeds.ALL)
+                        .with(Trait.DEFAULTS_NONE)
                         .sleep(5_000)
                         .throttle(2, 150_000, 50_000)
                         .pause(2, 2_000)

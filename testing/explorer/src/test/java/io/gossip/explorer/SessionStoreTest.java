@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.cluster.GossipSessionStore;
 import io.gossip.cluster.MapFullException;
 import io.gossip.explorer.Shop.Kind;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Port;
 import io.vertx.core.Future;
@@ -81,7 +82,7 @@ class SessionStoreTest {
     @ParameterizedTest
     @EnumSource
     void ofParallelChangesOfOneAttributeExactlyOneSucceeds(Kind kind) {
-        Shop.run(kind, shop -> {
+        Shop.run(kind, Defaults.NONE::applyTo, shop -> {
             String id = shop.logIn(HOUR);
             for (int page = 0; page < 100; page++) {
                 Session one = shop.load(0, id).put("user", "one " + page);
@@ -362,7 +363,7 @@ class SessionStoreTest {
 
     @Test
     void aWriteThatNoOtherMemberHasFails() {
-        Shop.run(EVENTUAL, options -> options.setPhiThreshold(1_000), shop -> {
+        Shop.run(EVENTUAL, options -> Defaults.NONE.applyTo(options).setPhiThreshold(1_000), shop -> {
             Session session = shop.load(0, shop.logIn(HOUR)).put("language", "en");
             shop.member(1).pause();
             shop.member(2).pause();

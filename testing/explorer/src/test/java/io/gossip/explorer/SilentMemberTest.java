@@ -6,9 +6,12 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.KeyedBus;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
+import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -36,7 +39,7 @@ class SilentMemberTest {
     @ParameterizedTest
     @CsvSource({"outage, 8, true", "outage, 55, true", "outage, 55, false", "own outage, 30, true", "pause, 30, true"})
     void publicationsWaitForASilentMember(String kind, int seconds, boolean isConnected) {
-        run("0.7", trio -> {
+        run(Defaults.CURRENT, trio -> {
             List<Integer> received = trio.subscribe(trio.consumer);
             trio.stream(isConnected ? 1 : 0, 4);
             Fault fault = kind.equals("pause")
@@ -57,8 +60,35 @@ class SilentMemberTest {
     }
 
     @Test
+    void membersWithNothingButASeedNodeLoseNoMessageInAPause() {
+        Fleet.run(1, fleet -> {
+            Host seed = fleet.newHost("data");
+            for (Host host : List.of(seed, fleet.newHost("data"), fleet.newHost("data"))) {
+                Member member = host.start(new GossipNodeOptions().addSeedNode(seed.gossipAddress()));
+                fleet.data.add(member);
+                fleet.simulation.await(member.ready());
+            }
+            BusTrio trio = new BusTrio(fleet);
+            List<Integer> received = trio.subscribe(trio.consumer);
+            trio.respond(trio.consumer);
+            trio.simulation.sleep(ofSeconds(30));
+
+            trio.consumer.pause().endAfter(ofSeconds(12));
+            List<Future<String>> requests = new ArrayList<>();
+            for (int second = 0; second < 15; second++) {
+                requests.add(trio.request());
+                trio.stream(1, 4);
+                assertThat(trio.sender.manager().getNodes()).hasSize(3);
+            }
+
+            assertThat(received).isEqualTo(trio.all());
+            assertThat(requests).allMatch(Future::succeeded);
+        });
+    }
+
+    @Test
     void withoutTheSettingADeadMemberHasNoConsumers() {
-        run("0.6", trio -> {
+        run(Defaults.V0_6, trio -> {
             trio.respond(trio.consumer);
             trio.cutOff(trio.consumer);
             trio.simulation.sleep(ofSeconds(5));
@@ -69,7 +99,7 @@ class SilentMemberTest {
 
     @Test
     void aRequestForALostMachineFailsAtNodeLeft() {
-        run("0.7", trio -> {
+        run(Defaults.CURRENT, trio -> {
             trio.respond(trio.consumer);
             trio.consumer.host().powerOff();
             trio.simulation.sleep(ofSeconds(5));
@@ -87,7 +117,7 @@ class SilentMemberTest {
 
     @Test
     void aSuccessorAtTheSameAddressGetsNoMessageOfItsPredecessor() {
-        run("0.7", trio -> {
+        run(Defaults.CURRENT, trio -> {
             trio.subscribe(trio.consumer);
             trio.consumer.host().powerOff();
             trio.stream(9, 4);
@@ -104,7 +134,7 @@ class SilentMemberTest {
 
     @Test
     void aConsumerThatEndedDuringAnOutageDoesNotReturn() {
-        run("0.7", trio -> {
+        run(Defaults.CURRENT, trio -> {
             var consumer = trio.fleet.at(trio.consumer, vertx -> {
                 var registered = vertx.eventBus().consumer("work", job -> job.reply(""));
                 return registered.completion().map(registered);
@@ -119,7 +149,7 @@ class SilentMemberTest {
 
     @Test
     void theExcessIsRejectedAndEveryAcceptedMessageArrives() {
-        run("0.7", trio -> {
+        run(Defaults.CURRENT, trio -> {
             List<Integer> received = trio.subscribe(trio.consumer);
             trio.stream(1, 4);
             Fault outage = trio.cutOff(trio.consumer);
@@ -195,8 +225,8 @@ class SilentMemberTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.6, link", "0.6, port", "0.6, application", "0.7, link"})
-    void requestsAvoidAStalledMemberUntilItHasRecovered(String defaults, String kind) {
+    @CsvSource({"V0_6, link", "V0_6, port", "V0_6, application", "CURRENT, link"})
+    void requestsAvoidAStalledMemberUntilItHasRecovered(Defaults defaults, String kind) {
         run(defaults, trio -> {
             trio.respond(trio.consumer);
             trio.respond(trio.third);
@@ -220,14 +250,14 @@ class SilentMemberTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.7, 7", "0.7, 30", "0.6, 7"})
-    void aWriteOfAnIsolatedMemberWaitsOnlyWithAnOperationTimeout(String defaults, int seconds) {
+    @CsvSource({"CURRENT, 7", "CURRENT, 30", "V0_6, 7"})
+    void aWriteOfAnIsolatedMemberWaitsOnlyWithAnOperationTimeout(Defaults defaults, int seconds) {
         run(defaults, trio -> {
             trio.cutOff(trio.sender).endAfter(ofSeconds(seconds));
             Future<Void> write = trio.sender.call(SilentMemberTest::put);
             trio.simulation.sleep(ofSeconds(6));
 
-            if (defaults.equals("0.6")) {
+            if (defaults == Defaults.V0_6) {
                 assertThat(write.cause()).isInstanceOf(TimeoutException.class);
             } else {
                 assertThat(write.isComplete()).isFalse();
@@ -240,7 +270,7 @@ class SilentMemberTest {
 
     @Test
     void aBlockedPeerPortDelaysAWriteOnlyUntilTheFallbackBegins() {
-        run("0.7", trio -> {
+        run(Defaults.CURRENT, trio -> {
             trio.fleet.data.forEach(member -> member.host().block(Port.PEER));
             Future<Void> write = trio.sender.call(SilentMemberTest::put);
             trio.simulation.sleep(ofSeconds(20));
@@ -252,7 +282,7 @@ class SilentMemberTest {
 
     @Test
     void aKeyedConsumerUnregistersBesideASenderWithASlowLink() {
-        run("0.6", trio -> {
+        run(Defaults.CURRENT, trio -> {
             var consumer = trio.fleet.at(trio.consumer, vertx -> {
                 var registered = KeyedBus.create(vertx, "keyed").consumer(job -> job.reply(""));
                 return registered.completion().map(registered);
@@ -272,7 +302,6 @@ class SilentMemberTest {
     @ValueSource(booleans = {false, true})
     void aWriteWaitsForASlowCatchUpUnlessItsMemberHeldALock(boolean holdsLock) {
         Fleet.run(1, fleet -> {
-            fleet.options.setDefaults("0.7");
             fleet.start(3, 0);
             Member paused = fleet.data.get(0);
             if (holdsLock) {
@@ -298,7 +327,6 @@ class SilentMemberTest {
     @Test
     void theMapOperationsOfALiteMemberOutlastAnOutage() {
         Fleet.run(1, fleet -> {
-            fleet.options.setDefaults("0.7");
             fleet.start(3, 1);
             Member lite = fleet.workers.get(0);
             fleet.simulation.network().partition(List.of(lite.host())).endAfter(ofSeconds(30));
@@ -315,17 +343,16 @@ class SilentMemberTest {
 
     private static void assertNoSlower(ToLongFunction<BusTrio> nanos) {
         AtomicLong before = new AtomicLong();
-        run("0.6", trio -> before.set(nanos.applyAsLong(trio)));
+        run(Defaults.V0_6, trio -> before.set(nanos.applyAsLong(trio)));
         run(
-                "0.7",
+                Defaults.CURRENT,
                 trio -> assertThat(nanos.applyAsLong(trio))
                         .isLessThan(before.get() + ofMillis(200).toNanos()));
     }
 
-    private static void run(String defaults, Consumer<BusTrio> body) {
+    private static void run(Defaults defaults, Consumer<BusTrio> body) {
         Fleet.run(1, fleet -> {
-            fleet.options
-                    .setDefaults(defaults)
+            defaults.applyTo(fleet.options)
                     .setExpectedMembers(null)
                     .setBusPort(7282)
                     .setMaxBusQueueBytes(LIMIT);

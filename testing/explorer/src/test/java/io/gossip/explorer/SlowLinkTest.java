@@ -89,7 +89,6 @@ class SlowLinkTest {
     @Test
     void aMapIsListedAlthoughEachPageTakesSeconds() {
         DurableCluster.run(cluster -> {
-            cluster.options.setDefaults("0.7");
             cluster.form(3);
             cluster.start(3);
             for (int i = 0; i < 30; i++) {
@@ -126,7 +125,6 @@ class SlowLinkTest {
     @ValueSource(ints = {1_400, 2_000})
     void connectionsAndElectionsAdaptToARoundTripBeyondTheirTimeouts(int roundTripMillis) {
         DurableCluster.run(cluster -> {
-            cluster.options.setDefaults("0.7");
             for (int host = 0; host < 3; host++) {
                 cluster.simulation.network().delay(cluster.host(host), ofMillis(roundTripMillis / 4));
             }

@@ -46,7 +46,7 @@ class StaleDirectoryTest {
 
     @Test
     void theOnlyVoterDoesNotLeadBesideAnEmptyGroupThatStartedFirst() {
-        DurableCluster.run(cluster -> {
+        DurableCluster.runWithBothDefaults(cluster -> {
             cluster.form(3);
             cluster.stop(0, 1, 2);
             cluster.start(3, 4);

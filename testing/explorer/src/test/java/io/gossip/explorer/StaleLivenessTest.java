@@ -67,6 +67,7 @@ class StaleLivenessTest {
     void aYoungMemberSendsNoRequestsToTheWorkersThatWereLostDuringItsPause() {
         passes(
                 Scenario.of(2, 5, Seeds.FIRST)
+                        .with(Trait.DEFAULTS_NONE)
                         .startAll()
                         .start(901)
                         .start(902)

@@ -35,7 +35,6 @@ class StopAfterLossTest {
     })
     void theThirdVoterKeepsTheGroup(boolean stopsLeader, int pauses, int delayMillis, int gapMillis) {
         Fleet.run(1, fleet -> {
-            fleet.options.setDefaults("0.7");
             fleet.start(3, 0);
             fleet.increment(fleet.data.get(0));
             for (int i = 0; i < pauses; i++) {

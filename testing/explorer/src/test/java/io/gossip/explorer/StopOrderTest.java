@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Ends three durable members with the recommended defaults, in a random order and in random ways, under writes. Any two of them must
+ * Ends three durable members in a random order and in random ways, under writes. Any two of them must
  * then serve every acknowledged write, without an operator. {@code gossip.stops} is the number of cases, and {@code gossip.randomSeed}
  * the seed of the first cluster.
  */
@@ -43,7 +43,6 @@ class StopOrderTest {
     @MethodSource("seeds")
     void anyTwoResumeWithEveryAcknowledgedWrite(long seed) {
         DurableCluster.run(seed, cluster -> {
-            cluster.options.setDefaults("0.6");
             cluster.form(3);
             Cases cases = new Cases(cluster);
             for (int i = 0; i < CASES_PER_CLUSTER; i++) {

@@ -9,6 +9,7 @@ import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -192,9 +193,9 @@ class WrongSecretTest {
     }
 
     @Test
-    void earlierDefaultsKeepTheirLimitsButGiveTheReason() {
+    void withoutHoldIsolatedAHoldKeepsItsLimitButGivesTheReason() {
         run(cluster -> {
-            cluster.shared.setDefaults("0.6");
+            Defaults.V0_6.applyTo(cluster.shared);
             cluster.awaitReady(cluster.startAll("a"));
             Member wrong = cluster.start("b");
             Member worker = cluster.startLite("b");
@@ -245,7 +246,6 @@ class WrongSecretTest {
         final Simulation simulation;
         final List<Member> listed = new ArrayList<>();
         final GossipNodeOptions shared = new GossipNodeOptions()
-                .setDefaults("0.7")
                 .setStartHold(StartHold.SEEDS)
                 .setExpectedMembers(3)
                 .addSeedNode("members.test:7280");

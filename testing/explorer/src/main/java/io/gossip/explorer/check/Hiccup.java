@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Faults that the promise of {@code defaults=0.7} covers: one pause or outage of one member, or only slowness.
+ * Faults that operations and messages outlast with the default settings: one pause or outage of one member, or only slowness.
  *
  * @param faults in the order of their beginning; never empty
  */

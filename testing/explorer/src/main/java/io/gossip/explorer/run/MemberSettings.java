@@ -25,10 +25,11 @@ final class MemberSettings {
     /** @param start counts the starts of all members, from 1 */
     static GossipNodeOptions apply(Scenario scenario, int member, long start, GossipNodeOptions shared) {
         GossipNodeOptions options = new GossipNodeOptions(shared).setLiteMember(Scenario.isWorker(member));
+        boolean isUpdated = scenario.has(Trait.MIXED_DEFAULTS) && start % 2 == 1;
         for (Trait trait : scenario.traits()) {
             options = switch (trait) {
                 case ORDINARY -> options.setStartHold(StartHold.SEEDS);
-                case LATE_SPARES, FULL_WORKLOAD, VERTICLES, NO_MANAGER -> options;
+                case LATE_SPARES, FULL_WORKLOAD, MIXED_DEFAULTS, VERTICLES, NO_MANAGER -> options;
                 case SECRET -> options.setSecretFile(Secret.FILE);
                 case ZONES -> options.setZone("zone-" + member % 3);
                 case FIXED_IDS ->
@@ -41,10 +42,8 @@ final class MemberSettings {
                 case SMALL_LIMITS ->
                     options.setMaxMapBytes(smallLimit(member)).setMaxConsistentBytes(smallLimit(member));
                 case DISKS -> member == 0 ? options : options.setConsistentDataDir("/data");
-                case NEW_DEFAULTS -> options.setDefaults("0.6");
-                case MIXED_DEFAULTS -> start % 2 == 0 ? options : options.setDefaults("0.6");
-                case PATIENT_DEFAULTS -> options.setDefaults("0.7");
-                case MIXED_PATIENCE -> options.setDefaults(start % 2 == 0 ? "0.6" : "0.7");
+                case DEFAULTS_NONE -> isUpdated ? options : Defaults.NONE.applyTo(options);
+                case DEFAULTS_0_6 -> isUpdated ? options : Defaults.V0_6.applyTo(options);
                 case SHORT_TOMBSTONES -> options.setTombstoneGraceMillis(SHORT_TOMBSTONE_MILLIS);
                 case OLD -> options.setMaxMembers(Past.MAX_MEMBERS);
                 case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);

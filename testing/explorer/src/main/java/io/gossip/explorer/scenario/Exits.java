@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Turns graceful stops into exits of the JVM, at which {@code defaults=0.6} hands the member's data over. */
+/** Turns graceful stops into exits of the JVM, at which {@code exit-handover} hands the member's data over. */
 final class Exits {
     private static final long MAX_WORK_MILLIS = 3_000;
 
     private Exits() {}
 
-    /** {@return the scenario, with exits for most of its stops in every second scenario whose members all have that hook} */
+    /** {@return the scenario, with exits for most of its stops in every second scenario whose members all have the same defaults, and that hook} */
     static Scenario addTo(Scenario scenario) {
         SplittableRandom random =
                 new SplittableRandom(scenario.randomSeed()).split().split();
-        if (!(scenario.has(Trait.NEW_DEFAULTS) || scenario.has(Trait.PATIENT_DEFAULTS)) || random.nextBoolean()) {
+        if (scenario.has(Trait.DEFAULTS_NONE) || scenario.has(Trait.MIXED_DEFAULTS) || random.nextBoolean()) {
             return scenario;
         }
         List<Step> steps = new ArrayList<>();

@@ -58,14 +58,14 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
         if (Math.floorMod(scenario.randomSeed(), 40) >= 30) {
             scenario = scenario.with(Trait.OLD);
         }
-        int turn = Math.floorMod(scenario.randomSeed(), 14); // a period that meets all the other kinds of seed
-        if (turn < 4) {
-            scenario = scenario.with(Trait.PATIENT_DEFAULTS);
-        } else if (turn < 9) {
-            scenario = scenario.with(turn < 7 ? Trait.NEW_DEFAULTS : Trait.MIXED_DEFAULTS);
-        } else if (turn < 11) {
-            scenario = scenario.with(Trait.MIXED_PATIENCE);
-        }
+        scenario =
+                switch (Math.floorMod(scenario.randomSeed(), 14)) { // a period that meets all the other kinds of seed
+                    case 5 -> scenario.with(Trait.DEFAULTS_0_6);
+                    case 7, 8 -> scenario.with(Trait.DEFAULTS_NONE).with(Trait.MIXED_DEFAULTS);
+                    case 9, 10 -> scenario.with(Trait.DEFAULTS_0_6).with(Trait.MIXED_DEFAULTS);
+                    case 11, 12 -> scenario.with(Trait.DEFAULTS_NONE);
+                    default -> scenario;
+                };
         if (!oneIn(3)) {
             sometimes(20, Trait.SECRET);
             EnumSet.range(Trait.ZONES, Trait.SMALL_LIMITS).forEach(trait -> sometimes(5, trait));

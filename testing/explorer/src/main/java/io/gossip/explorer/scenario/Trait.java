@@ -37,14 +37,12 @@ public enum Trait {
     DISKS,
     /** The initial members run before the first step, with large indexes, terms and versions, and full tables of former members and writers. */
     OLD,
-    /** Members have {@code defaults=0.6}. */
-    NEW_DEFAULTS,
-    /** Every second process that starts has them, as during a rolling update or its rollback. */
+    /** Members have the settings of a member of 0.9.0 without {@code defaults}. */
+    DEFAULTS_NONE,
+    /** Members have the settings of a member of 0.9.0 with {@code defaults=0.6}. */
+    DEFAULTS_0_6,
+    /** With one of those two: every second process that starts has the default settings, as during a rolling update or its rollback. */
     MIXED_DEFAULTS,
-    /** Members have {@code defaults=0.7}, with which operations and messages wait during a hiccup. */
-    PATIENT_DEFAULTS,
-    /** Every second process that starts has them, and the others have {@code defaults=0.6}. */
-    MIXED_PATIENCE,
     /** {@code tombstone-grace-period} is so short that many faults outlast it, and make members fetch each other's keys again. */
     SHORT_TOMBSTONES,
     /** {@code quorum-recovery=available}, which may lose data. */

@@ -18,6 +18,7 @@ import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.invariant.LifeCycleInvariants;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import java.util.List;
@@ -214,7 +215,7 @@ class KnownLimitsTest extends ForgedHistory {
     @Test
     void aSuspendProlongsTheWaitForABootstrapByItsOwnLength() {
         Life waiting = start(4, 0);
-        waiting.options.setDefaults("0.6");
+        Defaults.V0_6.applyTo(waiting.options);
         disturb(Action.SUSPEND, 4, 0, 10, 30);
         Operation write = fail(waiting, 1, MAP_PUT, "value");
         write.returned = waiting.ready + 120_000 + 30_000 + 15_000;
@@ -269,7 +270,6 @@ class KnownLimitsTest extends ForgedHistory {
 
     @Test
     void aHiccupLosesPublicationsOnlyIfAFirewallForgetsTheirConnectionMeanwhile() {
-        two.options.setDefaults("0.7");
         disturb(Action.ISOLATE, 1, 0, 100, 20);
         Subscription consumer = new Subscription(one, "news");
         consumer.registered = 0;
@@ -285,7 +285,8 @@ class KnownLimitsTest extends ForgedHistory {
 
     @Test
     void anElectionOutlastsALockRequestOnlyAfterTwoFalseAlarmsAndWithTheSetting() {
-        two.options.setDefaults("0.7");
+        Defaults.NONE.applyTo(one.options);
+        Defaults.NONE.applyTo(three.options);
         end(one, 50, Ending.CRASHED);
         fail(two, 50, Operation.Kind.LOCK, null);
         disturb(Action.PAUSE, 1, 0, 20, 3);
@@ -293,7 +294,7 @@ class KnownLimitsTest extends ForgedHistory {
         assertFails(Checker.AVAILABILITY);
         disturb(Action.PAUSE, 1, 0, 30, 3);
         assertExcused(Checker.AVAILABILITY, Reason.ADAPTED_ELECTION);
-        two.options.setDefaults("0.6");
+        Defaults.V0_6.applyTo(two.options);
         assertFails(Checker.AVAILABILITY);
     }
 }

@@ -6,13 +6,14 @@ import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.Hold;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.scenario.Action;
+import io.gossip.transport.GossipNodeOptions;
 import org.junit.jupiter.api.Test;
 
 /** Makes the rules for consistent data in an outage fail with forged histories. */
 class OutageRulesTest extends ForgedHistory {
     OutageRulesTest() {
-        one.options.setDefaults("0.7");
         two.vertxId = "two";
     }
 
@@ -42,7 +43,7 @@ class OutageRulesTest extends ForgedHistory {
     @Test
     void aRefusalNeedsTheSetting() {
         refusedCleanUp();
-        one.options.setDefaults("0.6");
+        Defaults.V0_6.applyTo(one.options);
         assertFails(Checker.CLEAN_UP);
     }
 
@@ -69,13 +70,14 @@ class OutageRulesTest extends ForgedHistory {
 
     @Test
     void aFollowerDelaysAnElectionOnlyAfterTwoLongPausesOfItsOwnAndWithTheSetting() {
+        Defaults.NONE.applyTo(two.options);
         end(one, 50, Life.Ending.CRASHED);
         fail(three, 50, Operation.Kind.LOCK, null);
         disturb(Action.PAUSE, 2, 0, 20, 1);
         disturb(Action.PAUSE, 2, 0, 30, 1);
         assertFails(Checker.AVAILABILITY);
 
-        two.options.setDefaults("0.7");
+        two.options = new GossipNodeOptions();
         assertExcused(Checker.AVAILABILITY, Reason.ADAPTED_ELECTION);
 
         history.disturbances.get(1).cutShort(30_799);

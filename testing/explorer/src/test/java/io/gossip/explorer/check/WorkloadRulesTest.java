@@ -18,8 +18,10 @@ import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.history.Visit;
 import io.gossip.explorer.history.Visit.Purpose;
+import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
+import io.gossip.transport.GossipNodeOptions;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +85,8 @@ class WorkloadRulesTest {
         assertBreaks(Checker.LOGOUT, () -> visit(Purpose.READ, hasHealed ? two : one, hasHealed ? 300 : 130, "v1"));
     }
 
-    /** Hits the first member, which has {@code defaults=0.7} like the second, from 100 s to 120 s. */
+    /** Hits the first member from 100 s to 120 s. */
     private void hiccup(Action action) {
-        history.lives.forEach(life -> life.options.setDefaults("0.7"));
         history.disturbances.add(new Disturbance(new Step(action, 1, 200, 20_000), Set.of(one.address), 100_000));
     }
 
@@ -143,7 +144,8 @@ class WorkloadRulesTest {
         write(1, 2);
         Operation write = write(100, 160);
         assertBreaks(
-                Checker.LATENCY, hasSetting ? () -> write.returned = 176_000 : () -> one.options.setDefaults("0.6"));
+                Checker.LATENCY,
+                hasSetting ? () -> write.returned = 176_000 : () -> Defaults.V0_6.applyTo(one.options));
     }
 
     @Test
@@ -170,19 +172,18 @@ class WorkloadRulesTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyAParallelChangeAtALenientMemberReplacesAConfirmedOne(boolean staysLenient) {
-        two.options.setDefaults("0.7");
+        Defaults.NONE.applyTo(one.options);
         visit(Purpose.LOG_IN, one, 51);
         Visit first = visit(Purpose.APPEND, one, 52, "v51");
         first.confirmed = visit(Purpose.APPEND, two, 53, "v51").flushing;
         Visit read = visit(Purpose.READ, one, 54, "v51", "v53");
         assertBreaks(
                 Checker.PARALLEL_CHANGES,
-                staysLenient ? () -> read.found = Set.of("v53") : () -> two.options.setDefaults("0.6"));
+                staysLenient ? () -> read.found = Set.of("v53") : () -> Defaults.V0_6.applyTo(two.options));
     }
 
     private void tellTwoAboutOne(int seconds, boolean isAdded) {
         one.vertxId = "one";
-        two.options.setDefaults("0.6");
         two.nodeEvents.add(new Life.NodeEvent(seconds * 1_000.0, one.vertxId, isAdded));
     }
 
@@ -230,7 +231,8 @@ class WorkloadRulesTest {
         consumer.registered = 0;
         history.subscriptions.add(consumer);
         history.messages.add(new BusMessage(BusMessage.Mode.PUBLISH, two, "news", 110_000));
-        assertBreaks(Checker.PAUSED_DELIVERY, () -> two.options.setDefaults("0.6"));
+        Defaults.NONE.applyTo(two.options);
+        assertBreaks(Checker.PAUSED_DELIVERY, () -> two.options = new GossipNodeOptions());
     }
 
     @Test
