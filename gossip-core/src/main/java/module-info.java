@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /** The gossip protocol as a pure state machine: no sockets, no threads, no clocks. */
-@SuppressWarnings("module") // the target of the qualified export is compiled after this module
+@SuppressWarnings("module") // The targets of qualified exports are compiled after this module.
 module io.gossip.core {
     requires static transitive org.jspecify;
     requires com.github.luben.zstd_jni;
@@ -10,18 +10,44 @@ module io.gossip.core {
     exports io.gossip.core.event;
     exports io.gossip.core.reconcile;
     exports io.gossip.core.detection;
-    exports io.gossip.core.selection;
-    exports io.gossip.core.ownership;
-    exports io.gossip.core.admission;
-    exports io.gossip.core.message;
     exports io.gossip.core.wire;
     exports io.gossip.core.signature;
     exports io.gossip.core.engine;
+    exports io.gossip.core.internal.hash to
+            io.gossip.simulator;
+    exports io.gossip.core.internal.keys to
+            io.gossip.cluster,
+            io.gossip.common,
+            io.gossip.consistent,
+            io.gossip.eventbus,
+            io.gossip.messaging,
+            io.gossip.simulator,
+            io.gossip.transport,
+            io.gossip.web;
+    exports io.gossip.core.internal.memory to
+            io.gossip.web;
+    exports io.gossip.core.internal.message to
+            io.gossip.simulator;
+    exports io.gossip.core.internal.ownership to
+            io.gossip.cluster,
+            io.gossip.eventbus;
     exports io.gossip.core.internal.table to
             io.gossip.cluster,
             io.gossip.common,
             io.gossip.consistent,
             io.gossip.eventbus,
+            io.gossip.simulator,
+            io.gossip.transport;
+    exports io.gossip.core.internal.text to
+            io.gossip.cluster,
+            io.gossip.common,
+            io.gossip.config,
+            io.gossip.consistent,
+            io.gossip.eventbus,
+            io.gossip.messaging,
+            io.gossip.transport,
+            io.gossip.web;
+    exports io.gossip.core.internal.wire to
             io.gossip.simulator,
             io.gossip.transport;
 }

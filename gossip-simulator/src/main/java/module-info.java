@@ -3,10 +3,7 @@
 module io.gossip.simulator {
     requires transitive io.gossip.core;
 
-    exports io.gossip.simulator.explore;
     exports io.gossip.simulator.law;
-    exports io.gossip.simulator.report;
     exports io.gossip.simulator.run;
     exports io.gossip.simulator.scenario;
-    exports io.gossip.simulator.study;
 }

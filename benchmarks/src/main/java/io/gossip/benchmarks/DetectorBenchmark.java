@@ -2,7 +2,7 @@
 package io.gossip.benchmarks;
 
 import io.gossip.core.detection.DetectorSettings;
-import io.gossip.core.detection.PhiAccrualDetector;
+import io.gossip.core.internal.detection.PhiAccrualDetector;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

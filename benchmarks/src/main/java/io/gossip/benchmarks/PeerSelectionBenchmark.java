@@ -2,9 +2,9 @@
 package io.gossip.benchmarks;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.selection.PeerSelection;
-import io.gossip.core.selection.PeerSelector;
-import io.gossip.core.selection.Peers;
+import io.gossip.core.internal.selection.PeerSelection;
+import io.gossip.core.internal.selection.PeerSelector;
+import io.gossip.core.internal.selection.Peers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

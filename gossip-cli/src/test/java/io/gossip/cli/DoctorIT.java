@@ -7,7 +7,7 @@ import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;

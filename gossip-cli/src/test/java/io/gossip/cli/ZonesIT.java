@@ -4,8 +4,8 @@ package io.gossip.cli;
 import static io.gossip.cli.LocalNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberSnapshot;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.transport.GossipNode;

@@ -4,7 +4,7 @@ package io.gossip.cluster;
 import io.gossip.cluster.internal.keyed.KeyedConsumerRoutingTable;
 import io.gossip.cluster.internal.keyed.SenderSideConsumerHandle;
 import io.gossip.cluster.internal.keyed.SharedKeyedBusState;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * orders.request(orderId, body);
  * }</pre>
  *
- * <p>Keys are divided evenly among the members that have a consumer, by {@linkplain io.gossip.core.ownership.Rendezvous
- * rendezvous hashing}. This is affinity, not mutual exclusion: two members can own a key while their views of the cluster
+ * <p>Keys are divided evenly among the members that have a consumer, by
+ * rendezvous hashing. This is affinity, not mutual exclusion: two members can own a key while their views of the cluster
  * differ, and no state moves with a key. Delivery is at most once, as on the plain event bus.
  *
  * <p>It uses ordinary event bus addresses, which {@code GET /api/v1/bus} lists.

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.cluster.sessions.Await;
-import io.gossip.core.ownership.Rendezvous;
+import io.gossip.core.internal.ownership.Rendezvous;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;

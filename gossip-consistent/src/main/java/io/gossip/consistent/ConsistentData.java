@@ -13,7 +13,7 @@ import io.gossip.consistent.internal.singleton.SingletonInstance;
 import io.gossip.consistent.internal.singleton.SingletonStopTimeouts;
 import io.gossip.consistent.internal.state.StateMachineOperation;
 import io.gossip.consistent.internal.state.StateMachineResponse;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.QuorumRecovery;

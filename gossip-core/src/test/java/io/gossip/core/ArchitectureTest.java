@@ -35,17 +35,29 @@ class ArchitectureTest {
     /** A package may use those of its own tier and of earlier tiers, but not in a cycle. */
     private static final List<Set<String>> TIERS = List.of(
             // The replicated state and its reconciliation
-            Set.of("identity", "internal.controlkeys", "state", "event", "reconcile", "message"),
+            Set.of(
+                    "internal.text",
+                    "internal.hash",
+                    "internal.memory",
+                    "identity",
+                    "internal.controlkeys",
+                    "state",
+                    "internal.keys",
+                    "event",
+                    "reconcile",
+                    "internal.message"),
             // Algorithms and formats that know no engine
             Set.of(
-                    "admission",
-                    "selection",
-                    "ownership",
+                    "internal.admission",
+                    "internal.selection",
+                    "internal.ownership",
                     "signature",
                     "internal.heartbeat",
                     "detection",
+                    "internal.detection",
                     "internal.encoding",
-                    "wire"),
+                    "wire",
+                    "internal.wire"),
             ENGINE_PARTS,
             Set.of("engine"));
 

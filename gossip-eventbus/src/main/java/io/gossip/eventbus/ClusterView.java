@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.view.DefaultClusterView;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -38,7 +39,7 @@ public interface ClusterView {
      * the verticle that created it is undeployed.
      *
      * @param vertx the Vert.x instance in which the {@link GossipVerticle} is deployed
-     * @param addressPrefix the verticle's address prefix, by default {@value GossipAddresses#DEFAULT_PREFIX}
+     * @param addressPrefix the verticle's address prefix, by default {@value GossipOptions#DEFAULT_ADDRESS_PREFIX}
      * @return a future that completes when the view has its first snapshot
      */
     static Future<ClusterView> follow(Vertx vertx, String addressPrefix) {

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Zones;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Pause;
+import io.gossip.core.internal.text.Zones;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;

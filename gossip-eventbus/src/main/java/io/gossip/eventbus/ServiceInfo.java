@@ -10,7 +10,7 @@ import java.util.Optional;
  * The service that a member offers. It is stored in the member's key {@value #KEY} as
  * {@code {"type","sharded","shard","host"}}.
  *
- * @param type the service type; see {@link ServiceTypes}
+ * @param type the service type; see {@link GossipOptions#setServiceTypes}
  * @param sharded whether services of this type are split into shards
  * @param shard 0 or greater; 0 for a type that is not sharded
  * @param host the address of the service as {@code host:port}, with a host name or an IP address (IPv6 in brackets)

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The service that a member is configured to offer from startup. Its JSON form is {@code {"type","shard","host"}}.
  *
- * @param type one of the node's {@link ServiceTypes}
+ * @param type one of the node's {@linkplain GossipOptions#setServiceTypes service types}
  * @param shard 0 or greater; 0 for a type that is not sharded
  * @param host the address of the service as {@code host:port}. Null selects the member's HTTP address, or its gossip
  *     address while it does not serve HTTP

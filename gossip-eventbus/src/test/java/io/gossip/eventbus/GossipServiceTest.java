@@ -8,6 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.ReplyException;

@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;

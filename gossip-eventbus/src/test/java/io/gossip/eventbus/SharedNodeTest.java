@@ -4,7 +4,7 @@ package io.gossip.eventbus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;

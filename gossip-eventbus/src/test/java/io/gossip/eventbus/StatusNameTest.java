@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.json.StatusName;
 import org.junit.jupiter.api.Test;
 
 class StatusNameTest {

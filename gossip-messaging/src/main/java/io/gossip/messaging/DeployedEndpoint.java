@@ -2,13 +2,13 @@
 package io.gossip.messaging;
 
 import io.gossip.eventbus.ClusterView;
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.NodeInternals;
-import io.gossip.transport.tls.ConnectionSecurity;
+import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;

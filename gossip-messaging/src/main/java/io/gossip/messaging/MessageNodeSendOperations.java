@@ -2,8 +2,8 @@
 package io.gossip.messaging;
 
 import io.gossip.messaging.DeliveryException.Reason;
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.messaging.internal.outgoing.PendingRequestTable;
 import io.gossip.messaging.internal.outgoing.SingleMessageDeliveryState;
 import io.gossip.transport.internal.timer.TimerHandle;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static io.gossip.testkit.ArchitectureChecks.productionClasses;
@@ -28,13 +30,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void wireFormatDoesNotDependOnInternalPackages() {
+    void wireFormatDoesNotDependOnOtherInternalPackages() {
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + ".frame")
+                .resideInAPackage(ROOT + "..frame")
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage(ROOT + ".internal..")
+                .dependOnClassesThat(resideInAPackage(ROOT + ".internal..").and(resideOutsideOfPackage("..frame")))
                 .check(ALL);
     }
 

@@ -4,10 +4,10 @@ package io.gossip.messaging;
 import static io.gossip.messaging.MessagingCluster.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.frame.Role;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.FrameCodec;
+import io.gossip.messaging.internal.frame.Role;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;

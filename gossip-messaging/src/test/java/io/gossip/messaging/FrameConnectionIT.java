@@ -3,9 +3,9 @@ package io.gossip.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

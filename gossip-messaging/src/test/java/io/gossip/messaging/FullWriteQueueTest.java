@@ -4,9 +4,9 @@ package io.gossip.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;

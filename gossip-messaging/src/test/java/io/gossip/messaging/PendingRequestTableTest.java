@@ -3,8 +3,8 @@ package io.gossip.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.messaging.internal.outgoing.PendingRequestTable;
 import io.gossip.messaging.internal.outgoing.SingleMessageDeliveryState;
 import io.gossip.testkit.Waiting;

@@ -4,11 +4,11 @@ package io.gossip.messaging;
 import static io.gossip.messaging.MessagingCluster.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.frame.Role;
 import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.FrameCodec;
+import io.gossip.messaging.internal.frame.Role;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.frame.Role;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.FrameCodec;
+import io.gossip.messaging.internal.frame.Role;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
 
 /** A connection listener that passes data frames to a receiver. */

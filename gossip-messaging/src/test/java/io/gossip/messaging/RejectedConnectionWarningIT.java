@@ -4,14 +4,15 @@ package io.gossip.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.GossipOptions;
-import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.frame.Role;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.FrameCodec;
+import io.gossip.messaging.internal.frame.Role;
 import io.gossip.testkit.CapturedWarnings;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -126,7 +127,7 @@ class RejectedConnectionWarningIT {
         RawFrameClient client = new RawFrameClient(cluster.vertx, port);
         int clientPort = client.socket.localAddress().port();
 
-        Waiting.result(a.connectionSecurity().outgoing(client.socket));
+        Waiting.result(NodeInternals.of(a).connectionSecurity().outgoing(client.socket));
 
         assertThat(warnings.await("rejected the connection with /127.0.0.1:" + clientPort + ":"))
                 .contains("secret");

@@ -3,7 +3,7 @@ package io.gossip.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;

@@ -3,10 +3,10 @@ package io.gossip.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.FrameConnection;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.messaging.internal.incoming.ReliableReceiver;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;

@@ -4,6 +4,7 @@ package io.gossip.transport;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.option.NodeOptionTable;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -2,10 +2,10 @@
 package io.gossip.transport;
 
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.internal.persistence.MemoryImage;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import io.gossip.transport.store.MemberStore;
-import io.gossip.transport.store.MemoryImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

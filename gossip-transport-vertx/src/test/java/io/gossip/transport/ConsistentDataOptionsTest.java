@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.gossip.transport.internal.option.NodeOptionTable;
 import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.testkit.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats.DatagramType;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.engine.WriteResult;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.discovery.HostResolver;

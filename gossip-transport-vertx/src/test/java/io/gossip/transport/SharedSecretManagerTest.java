@@ -3,7 +3,7 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.logging.RecordingLogger;
 import io.gossip.transport.internal.security.SharedSecret;

@@ -8,7 +8,7 @@ import static io.gossip.web.internal.settings.HttpOptionTable.TLS_KEY;
 import static io.gossip.web.internal.settings.HttpOptionTable.WRITE_TOKEN_FILE;
 
 import io.gossip.common.internal.status.ReloadHealth;
-import io.gossip.eventbus.GossipAddresses;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;

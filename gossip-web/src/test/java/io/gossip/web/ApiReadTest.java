@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.BusPicture;

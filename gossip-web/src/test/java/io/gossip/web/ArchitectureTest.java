@@ -41,12 +41,15 @@ class ArchitectureTest {
     /** The package above the root, which uses the API as an application does. */
     private static final String ADMIN = packageOf("admin");
 
+    /** The tables behind the options, which use the API's types. */
+    private static final String OPTION = packageOf("option");
+
     private static final JavaClasses WEB = productionClasses();
 
     @Test
     void everyPackageIsAKnownLayer() {
         Set<String> packages = packagesOf(WEB).stream()
-                .filter(name -> !name.equals(ROOT) && !name.equals(ADMIN))
+                .filter(name -> !name.equals(ROOT) && !name.equals(ADMIN) && !name.equals(OPTION))
                 .collect(Collectors.toSet());
 
         assertThat(packages)
@@ -65,7 +68,7 @@ class ArchitectureTest {
                 .resideInAPackage(packageOf(layer))
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(ROOT)
+                .resideInAnyPackage(ROOT, OPTION)
                 .orShould()
                 .dependOnClassesThat()
                 .resideInAnyPackage(after)
@@ -101,7 +104,6 @@ class ArchitectureTest {
                         "GossipWebVerticle",
                         "TokenRole",
                         "WebAccess",
-                        "WebOptionTable", // for the command line
                         "WebSecurityOptions");
     }
 

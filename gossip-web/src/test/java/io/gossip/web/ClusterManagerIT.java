@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;

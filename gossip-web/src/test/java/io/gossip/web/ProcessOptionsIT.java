@@ -16,6 +16,7 @@ import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.startup.HttpKeys;
+import io.gossip.web.internal.option.WebOptionTable;
 import io.gossip.web.internal.settings.HttpOptionTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -3,7 +3,7 @@ package io.gossip.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;

@@ -2,7 +2,7 @@
 package io.gossip.benchmarks.sidebyside;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.wire.MessageType;
+import io.gossip.core.internal.wire.MessageType;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;

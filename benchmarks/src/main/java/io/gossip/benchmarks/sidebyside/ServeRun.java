@@ -5,14 +5,14 @@ import static io.gossip.benchmarks.sidebyside.BenchNodes.await;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
+import io.gossip.core.internal.wire.Envelope;
+import io.gossip.core.internal.wire.IdentityTable;
+import io.gossip.core.internal.wire.MessageCodec;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.core.wire.Envelope;
-import io.gossip.core.wire.IdentityTable;
-import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;

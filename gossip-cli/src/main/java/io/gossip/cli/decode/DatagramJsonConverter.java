@@ -6,17 +6,18 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.wire.DatagramDissector;
+import io.gossip.core.internal.wire.Dissection;
+import io.gossip.core.internal.wire.MessageType;
+import io.gossip.core.internal.wire.Undecodable;
 import io.gossip.core.reconcile.Bucket;
 import io.gossip.core.reconcile.Buckets;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
-import io.gossip.core.wire.DatagramDissector;
-import io.gossip.core.wire.Dissection;
 import io.gossip.core.wire.Malformed;
-import io.gossip.core.wire.MessageType;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.eventbus.StatusName;
+import io.gossip.eventbus.internal.json.StatusName;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -51,7 +52,8 @@ public final class DatagramJsonConverter {
      */
     public static ObjectNode toJson(Dissection dissection) {
         if (dissection instanceof Dissection.Anatomy anatomy) return anatomy(anatomy);
-        if (dissection instanceof Malformed malformed) {
+        if (dissection instanceof Undecodable undecodable) {
+            Malformed malformed = undecodable.defect();
             return error(malformed.error().name(), malformed.offset(), malformed.reason());
         }
         throw new AssertionError("unhandled dissection: " + dissection);

@@ -8,8 +8,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.FailureMessageFormatter;
+import io.gossip.core.internal.wire.Dissection;
+import io.gossip.core.internal.wire.Undecodable;
 import io.gossip.core.wire.DecodeError;
-import io.gossip.core.wire.Dissection;
 import io.gossip.core.wire.Malformed;
 import io.gossip.transport.internal.security.ReplayProtectedDatagramEncryption;
 
@@ -20,8 +21,8 @@ final class DatagramJsonPrinter {
     /** {@return the exit status: 0 for a well-formed datagram, 1 for a malformed one} */
     static int print(byte[] datagram, CommandStreams streams) {
         Dissection dissection = DatagramJsonConverter.dissect(datagram);
-        return dissection instanceof Malformed malformed
-                ? printError(malformed, datagram, streams)
+        return dissection instanceof Undecodable undecodable
+                ? printError(undecodable.defect(), datagram, streams)
                 : printJson(DatagramJsonConverter.toJson(dissection), streams);
     }
 

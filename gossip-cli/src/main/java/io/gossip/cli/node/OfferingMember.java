@@ -2,10 +2,10 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.config.OfferEntry;
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.internal.discovery.Discovery;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collection;

@@ -10,7 +10,7 @@ import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import io.gossip.cli.operator.SecretRotationPlanner.MemberSecrets;
 import io.gossip.cli.operator.SecretRotationPlanner.Step;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

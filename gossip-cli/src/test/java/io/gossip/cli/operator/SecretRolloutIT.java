@@ -4,8 +4,8 @@ package io.gossip.cli.operator;
 import static io.gossip.cli.LocalNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.VersionedValue;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;

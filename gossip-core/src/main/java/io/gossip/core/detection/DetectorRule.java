@@ -10,11 +10,6 @@ public enum DetectorRule {
      */
     REFERENCE {
         @Override
-        public Hearing hearing(long intervalNanos, int fanout) {
-            return new RealTimeSilenceClock();
-        }
-
-        @Override
         public boolean asksFirst() {
             return false;
         }
@@ -26,11 +21,6 @@ public enum DetectorRule {
      * suspect is probed before it is declared dead.
      */
     SELF_DOUBTING {
-        @Override
-        public Hearing hearing(long intervalNanos, int fanout) {
-            return new HealthAdjustedSilenceClock(intervalNanos, fanout);
-        }
-
         @Override
         public boolean asksFirst() {
             return true;
@@ -56,15 +46,6 @@ public enum DetectorRule {
         }
         throw new IllegalArgumentException("the detector mode must be reference or self-doubting, was '" + word + "'");
     }
-
-    /**
-     * Creates the clock on which this mode measures silence.
-     *
-     * @param intervalNanos the gossip interval in nanoseconds, which must be positive
-     * @param fanout the number of live peers that are contacted in each round
-     * @return a clock for one engine, confined to its thread
-     */
-    public abstract Hearing hearing(long intervalNanos, int fanout);
 
     /** {@return whether a suspect is probed before it is declared dead} */
     public abstract boolean asksFirst();

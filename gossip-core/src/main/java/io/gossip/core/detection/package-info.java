@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * The phi accrual failure detector, its settings and its modes. It reads no clock; callers pass the time in
- * nanoseconds.
- */
+/** The settings and the modes of the failure detector. */
 @NullMarked
 package io.gossip.core.detection;
 

@@ -7,8 +7,8 @@ import static io.gossip.core.engine.ConfigValueChecks.requireSame;
 
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.membership.MemberCapabilityAnnouncement;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.signature.SignatureRules;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.core.state.SharedInstances;
@@ -113,7 +113,7 @@ public final class GossipConfig {
     }
 
     /**
-     * {@return the capabilities that a member with this configuration should announce in {@link ReservedKeys#CAN}} Once
+     * {@return the capabilities that a member with this configuration should announce in {@code gossip:can}} Once
      * that key is set, the engine keeps it current.
      */
     public String abilities() {

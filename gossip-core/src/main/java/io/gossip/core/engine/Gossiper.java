@@ -13,20 +13,21 @@ import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.internal.dissemination.WriteReceiptTracker;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.membership.MemberAdmissionPolicy;
 import io.gossip.core.internal.membership.MemberCapabilityAnnouncement;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.SolicitedResponseFilter;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.internal.signedstate.LocalStateSigner;
 import io.gossip.core.internal.signedstate.SignatureVerificationScheduler;
-import io.gossip.core.message.Message;
-import io.gossip.core.wire.Decoded;
-import io.gossip.core.wire.Envelope;
-import io.gossip.core.wire.IdentityTable;
-import io.gossip.core.wire.Malformed;
-import io.gossip.core.wire.MessageCodec;
+import io.gossip.core.internal.wire.Decoded;
+import io.gossip.core.internal.wire.Envelope;
+import io.gossip.core.internal.wire.IdentityTable;
+import io.gossip.core.internal.wire.MessageCodec;
+import io.gossip.core.internal.wire.Undecodable;
 import io.gossip.core.wire.ProtocolVersion;
 import java.security.KeyPair;
 import java.util.List;
@@ -459,9 +460,9 @@ public final class Gossiper {
                 }
             }
             exchange.handle(envelope, datagram.length, source, nowNanos);
-        } else if (decoded instanceof Malformed malformed) {
-            counters.refused(malformed.error());
-            effects.add(new Effect.Refused(malformed, source, datagram.length));
+        } else if (decoded instanceof Undecodable refused) {
+            counters.refused(refused.defect().error());
+            effects.add(new Effect.Refused(refused.defect(), source, datagram.length));
         }
     }
 

@@ -7,6 +7,7 @@ import io.gossip.core.internal.dissemination.EagerUpdatePusher;
 import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.VersionedValue;

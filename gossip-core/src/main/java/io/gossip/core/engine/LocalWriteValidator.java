@@ -3,8 +3,9 @@ package io.gossip.core.engine;
 
 import io.gossip.core.engine.RefusedWriteException.Reason;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.dissemination.DeltaContentPolicy;
+import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.text.Utf8;
 
 /** Rejects local writes that could not be replicated or would stop a Rust member. */
 final class LocalWriteValidator {

@@ -16,7 +16,7 @@ public enum ProtocolChoice {
 
     /**
      * The highest version that each peer supports. V2 is used if both sides announce it in
-     * {@link ReservedKeys#PROTOCOL}.
+     * {@code gossip:protocol}.
      */
     AUTO,
     /** V2 with each peer that announces it, and V0 with the others. */

@@ -2,7 +2,7 @@
 package io.gossip.core.event;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Zones;
+import io.gossip.core.internal.text.Zones;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;

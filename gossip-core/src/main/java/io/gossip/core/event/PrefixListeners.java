@@ -2,7 +2,7 @@
 package io.gossip.core.event;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.KeyChange;
 import java.util.ArrayList;
 import java.util.HashMap;

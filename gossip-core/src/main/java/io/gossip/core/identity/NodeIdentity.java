@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.identity;
 
+import io.gossip.core.internal.hash.Fingerprints;
+import io.gossip.core.internal.text.Utf8;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

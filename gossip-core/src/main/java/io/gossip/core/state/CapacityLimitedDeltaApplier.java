@@ -102,7 +102,7 @@ final class CapacityLimitedDeltaApplier {
             StoredEntry held = entries.find(mutation.key());
             boolean isUnseen = isAbove(mutation.version(), scannedVersion);
             if (node.supersedes(mutation, held) && (complete || isUnseen)) {
-                long growth = EntryFootprint.of(mutation) - (held == null ? 0 : held.footprint());
+                long growth = mutation.footprint() - (held == null ? 0 : held.footprint());
                 boolean mayGrow = complete || ControlKeyClassifier.isControlKey(mutation.key());
                 boolean fits = growth <= 0 || (mayGrow && capacity.admits(mutation.key(), growth));
                 if (fits && (held != null || mayAddKeyOf(delta, capacity))) {

@@ -2,6 +2,7 @@
 package io.gossip.core.state;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.memory.EntryFootprint;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -163,12 +164,12 @@ public final class ClusterState {
         return storage.size().bytes();
     }
 
-    /** {@return the {@link EntryFootprint} of all entries, in bytes} */
+    /** {@return the {@linkplain KeyMutation#footprint footprint} of all entries, in bytes} */
     public long footprint() {
         return stateBytes() + EntryFootprint.ENTRY_BYTES * entryCount();
     }
 
-    /** {@return the {@link EntryFootprint} of all control keys, in bytes} */
+    /** {@return the {@linkplain KeyMutation#footprint footprint} of all control keys, in bytes} */
     public long controlFootprint() {
         return storage.size().controlFootprint();
     }

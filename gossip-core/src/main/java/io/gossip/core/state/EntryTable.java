@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.controlkeys.ControlKeyClassifier;
+import io.gossip.core.internal.text.Utf8;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

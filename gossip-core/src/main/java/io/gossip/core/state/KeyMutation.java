@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
+import io.gossip.core.internal.memory.EntryFootprint;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param status whether this is an ordinary value, a tombstone or an expiring value
  */
 public record KeyMutation(String key, String value, long version, EntryStatus status) {
+    /** {@return the bytes that this write counts for in the state limit once it is stored} A tombstone is stored without a value. */
+    public long footprint() {
+        return EntryFootprint.of(key, status == EntryStatus.TOMBSTONE ? "" : value);
+    }
+
     // Every received key is compared, and a record's generated methods are slow until the JIT has compiled them.
     @Override
     public boolean equals(@Nullable Object other) {

@@ -7,7 +7,7 @@ public interface ReplicaGrowthLimit {
      * Decides whether an entry may be stored.
      *
      * @param key the key of the entry
-     * @param growthBytes how much the {@link EntryFootprint} of the replica would grow; positive
+     * @param growthBytes how much the {@linkplain KeyMutation#footprint footprint} of the replica would grow; positive
      * @return whether there is capacity for it
      */
     boolean admits(String key, long growthBytes);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.state;
 
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.memory.EntryFootprint;
+import io.gossip.core.internal.text.Utf8;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,4 +9,4 @@ package io.gossip.core.wire;
  *     block
  * @param reason a one-line description for humans
  */
-public record Malformed(DecodeError error, int offset, String reason) implements Decoded, Dissection {}
+public record Malformed(DecodeError error, int offset, String reason) {}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.internal.keys.ReservedKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,11 +4,11 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
+import io.gossip.core.internal.wire.Envelope;
+import io.gossip.core.internal.wire.IdentityTable;
+import io.gossip.core.internal.wire.MessageCodec;
 import io.gossip.core.reconcile.Digest;
-import io.gossip.core.wire.Envelope;
-import io.gossip.core.wire.IdentityTable;
-import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;

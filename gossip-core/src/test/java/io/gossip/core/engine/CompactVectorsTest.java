@@ -4,11 +4,12 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.wire.Envelope;
+import io.gossip.core.internal.wire.IdentityTable;
+import io.gossip.core.internal.wire.MessageCodec;
+import io.gossip.core.internal.wire.Undecodable;
 import io.gossip.core.wire.DecodeError;
-import io.gossip.core.wire.Envelope;
-import io.gossip.core.wire.IdentityTable;
 import io.gossip.core.wire.Malformed;
-import io.gossip.core.wire.MessageCodec;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -81,7 +82,7 @@ class CompactVectorsTest {
         for (byte[] vector : all()) {
             assertThat(codec.encode((Envelope) codec.decode(vector))).isEqualTo(vector);
             for (int length = 0; length < vector.length; length++) {
-                assertThat(codec.decode(Arrays.copyOf(vector, length))).isInstanceOf(Malformed.class);
+                assertThat(codec.decode(Arrays.copyOf(vector, length))).isInstanceOf(Undecodable.class);
             }
         }
     }
@@ -100,7 +101,8 @@ class CompactVectorsTest {
     })
     void rejectsInvalidDigest(String digest, String reason) {
         assertThat(codec.decode(bytes("53b00200" + digest + "0000")))
-                .isInstanceOfSatisfying(Malformed.class, malformed -> {
+                .isInstanceOfSatisfying(Undecodable.class, undecodable -> {
+                    Malformed malformed = undecodable.defect();
                     assertThat(malformed.error()).isEqualTo(DecodeError.BAD_DIGEST);
                     assertThat(malformed.reason()).contains(reason);
                 });

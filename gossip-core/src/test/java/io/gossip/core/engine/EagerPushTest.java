@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.internal.dissemination.EagerUpdatePusher;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;

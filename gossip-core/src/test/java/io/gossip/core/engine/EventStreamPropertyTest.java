@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Copies;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;

@@ -3,11 +3,11 @@ package io.gossip.core.engine;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
+import io.gossip.core.internal.wire.Envelope;
+import io.gossip.core.internal.wire.IdentityTable;
+import io.gossip.core.internal.wire.MessageCodec;
 import io.gossip.core.reconcile.Digest;
-import io.gossip.core.wire.Envelope;
-import io.gossip.core.wire.IdentityTable;
-import io.gossip.core.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,13 +3,14 @@ package io.gossip.core.engine;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.wire.DatagramWriter;
+import io.gossip.core.internal.wire.DigestImage;
+import io.gossip.core.internal.wire.MessageType;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
-import io.gossip.core.wire.DatagramWriter;
-import io.gossip.core.wire.DigestImage;
-import io.gossip.core.wire.MessageType;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.internal.heartbeat.HeartbeatForwardingRiseLimiter;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.NodeDelta;

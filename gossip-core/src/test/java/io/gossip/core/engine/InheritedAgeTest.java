@@ -4,6 +4,7 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.VirtualCluster.Node;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;

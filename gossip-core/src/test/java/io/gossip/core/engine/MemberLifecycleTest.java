@@ -9,7 +9,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static io.gossip.core.engine.VirtualCluster.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;

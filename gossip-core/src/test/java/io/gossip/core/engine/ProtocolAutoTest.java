@@ -4,6 +4,7 @@ package io.gossip.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.ArrayList;

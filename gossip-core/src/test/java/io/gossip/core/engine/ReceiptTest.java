@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.detection.DetectorSettings;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.engine.VirtualCluster.Node;
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.signature.SignatureRules;
 import io.gossip.core.signature.TrustedSigner;

@@ -5,7 +5,7 @@ import static io.gossip.core.engine.VirtualCluster.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import java.time.Duration;

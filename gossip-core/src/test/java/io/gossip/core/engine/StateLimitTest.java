@@ -10,9 +10,9 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.dissemination.StateSizeLimiter;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.Digest;
-import io.gossip.core.state.EntryFootprint;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
@@ -397,7 +397,7 @@ class StateLimitTest {
 
         long held = node.snapshot().members().stream()
                 .flatMap(member -> member.node().entries().stream())
-                .mapToLong(EntryFootprint::of)
+                .mapToLong(KeyMutation::footprint)
                 .sum();
         assertThat(held).isBetween(LIMIT, LIMIT + StateSizeLimiter.CONTROL_BYTES_PER_MEMBER);
     }

@@ -5,7 +5,7 @@ import static io.gossip.core.state.StateFixtures.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

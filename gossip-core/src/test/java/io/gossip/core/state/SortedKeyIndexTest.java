@@ -3,7 +3,7 @@ package io.gossip.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;

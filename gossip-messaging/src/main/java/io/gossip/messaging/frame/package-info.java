@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * The wire format of a messaging connection: the frames and their encoding, as specified in
- * docs/internals/protocol.md. This package does not depend on sockets, peers or queues.
- */
+/** The identifier by which a message names its sender and its receiver. */
 @NullMarked
 package io.gossip.messaging.frame;
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.persistence.internal;
 
+import io.gossip.transport.internal.persistence.MemoryImage;
 import io.gossip.transport.store.MemberRecord;
-import io.gossip.transport.store.MemoryImage;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

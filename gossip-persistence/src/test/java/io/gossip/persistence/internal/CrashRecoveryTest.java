@@ -4,9 +4,9 @@ package io.gossip.persistence.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.persistence.FileMemberStore;
+import io.gossip.transport.internal.persistence.MemoryImage;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
-import io.gossip.transport.store.MemoryImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Checks invariants against what members send and report, without access to the internals of an engine. */
+/** The violations and waivers of invariants that a run reports. */
 @NullMarked
 package io.gossip.simulator.law;
 

@@ -3,7 +3,7 @@ package io.gossip.simulator.run;
 
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.internal.law.LawBook;
 import io.gossip.simulator.scenario.Scenario;
 import java.util.BitSet;
 import java.util.HashSet;

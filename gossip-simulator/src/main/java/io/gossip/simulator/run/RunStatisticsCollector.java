@@ -4,7 +4,7 @@ package io.gossip.simulator.run;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.internal.law.LawBook;
 import io.gossip.simulator.scenario.Expectation;
 import io.gossip.simulator.scenario.Scenario;
 import java.util.ArrayList;

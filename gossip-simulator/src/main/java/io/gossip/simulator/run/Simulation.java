@@ -4,7 +4,7 @@ package io.gossip.simulator.run;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.event.ClusterSnapshot;
-import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.internal.law.LawBook;
 import io.gossip.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;

@@ -18,7 +18,8 @@ public sealed interface Action {
     }
 
     /**
-     * Members set one of their keys to a value in the syntax of {@link ValueText}. If {@code limited} is true, the
+     * Members set one of their keys to a value in which {@code x*500} stands for x repeated 500 times, and
+     * {@code random:500} for 500 random ASCII characters. If {@code limited} is true, the
      * value has a time to live.
      */
     record Write(MemberSet who, String key, String value, boolean limited) implements Action {}

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.scenario;
 
-import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.internal.law.LawBook;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.List;
  * @param who the members to replace
  * @param at the virtual time at which the first one leaves
  * @param lasts the time over which the leaves are spread
- * @param checks the invariants to check, of {@link LawBook#EXACT_EVENTS} and {@link LawBook#IDLE_TRAFFIC}
+ * @param checks the invariants to check, of {@code exact-events} and {@code idle-traffic}
  */
 public record Rollout(MemberSet who, Duration at, Duration lasts, List<String> checks) {
     /** The number of gossip intervals over which idle traffic is measured, before the rollout and before its checks. */

@@ -3,9 +3,10 @@ package io.gossip.simulator.scenario;
 
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.RefusedWriteException;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.simulator.internal.text.ValueText;
 
 /** Checks settings and writes with the engine's own validation, so that a scenario is rejected before it runs. */
 final class ScenarioEngineLimitsCheck {

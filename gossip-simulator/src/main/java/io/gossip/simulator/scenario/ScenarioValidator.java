@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.scenario;
 
-import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.internal.law.LawBook;
 import java.time.Duration;
 import java.util.List;
 

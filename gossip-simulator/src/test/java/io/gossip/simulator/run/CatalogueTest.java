@@ -3,8 +3,8 @@ package io.gossip.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.simulator.report.SummaryText;
-import io.gossip.simulator.scenario.Catalogue;
+import io.gossip.simulator.internal.catalogue.Catalogue;
+import io.gossip.simulator.internal.report.SummaryText;
 import io.gossip.simulator.scenario.Scenario;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ package io.gossip.simulator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.gossip.simulator.scenario.Catalogue;
+import io.gossip.simulator.internal.catalogue.Catalogue;
 import io.gossip.simulator.scenario.MemberSet;
 import io.gossip.simulator.scenario.NetworkSettings.Loss;
 import io.gossip.simulator.scenario.Scenario;

@@ -3,9 +3,9 @@ package io.gossip.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.simulator.law.LawBook;
+import io.gossip.simulator.internal.catalogue.Catalogue;
+import io.gossip.simulator.internal.law.LawBook;
 import io.gossip.simulator.law.Violation;
-import io.gossip.simulator.scenario.Catalogue;
 import io.gossip.simulator.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 

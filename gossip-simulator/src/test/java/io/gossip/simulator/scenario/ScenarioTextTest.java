@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.simulator.internal.catalogue.Catalogue;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -37,7 +37,7 @@ public interface MemberStore {
      * Makes records durable, in order.
      *
      * @param records the records, possibly none. After a large backlog they may include {@link MemberRecord.OnlyKeys},
-     *     which {@link MemoryImage#gone} converts to {@link MemberRecord.KeyGone} records
+     *     which stands for a {@link MemberRecord.KeyGone} of every other stored key
      * @throws IOException if the records are not durable
      */
     void append(List<MemberRecord> records) throws IOException;

@@ -6,8 +6,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ProtocolChoice;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;

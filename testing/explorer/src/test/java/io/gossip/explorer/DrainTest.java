@@ -6,7 +6,6 @@ import static io.gossip.explorer.OfferCluster.node;
 import static io.gossip.explorer.OfferCluster.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.OfferOptions;
@@ -16,6 +15,7 @@ import io.gossip.eventbus.internal.discovery.Drains;
 import io.gossip.eventbus.internal.discovery.OfferState;
 import io.gossip.eventbus.internal.discovery.OfferStatus;
 import io.gossip.eventbus.internal.discovery.Offers;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.explorer.OfferCluster.Kind;
 import io.gossip.junit.internal.simulation.Member;
 import io.vertx.core.Future;

@@ -6,8 +6,8 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyChange;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.run.Defaults;

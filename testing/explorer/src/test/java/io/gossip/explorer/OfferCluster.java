@@ -3,7 +3,6 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
@@ -11,6 +10,7 @@ import io.gossip.eventbus.Offer;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.eventbus.internal.discovery.Discovery;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;

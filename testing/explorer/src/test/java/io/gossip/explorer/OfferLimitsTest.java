@@ -7,7 +7,7 @@ import static io.gossip.explorer.OfferCluster.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.state.EntryFootprint;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.Offer;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.internal.discovery.Drains;
@@ -199,7 +199,7 @@ class OfferLimitsTest {
     private static long bytes(ClusterAccess access) {
         return access.liveNodes().stream()
                 .flatMap(member -> access.node(member).orElseThrow().entries().stream())
-                .mapToLong(EntryFootprint::of)
+                .mapToLong(KeyMutation::footprint)
                 .sum();
     }
 }

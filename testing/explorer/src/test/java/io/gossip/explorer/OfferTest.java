@@ -7,7 +7,6 @@ import static io.gossip.explorer.OfferCluster.registry;
 import static io.gossip.explorer.OfferCluster.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.MemberPicture;
@@ -22,6 +21,7 @@ import io.gossip.eventbus.internal.discovery.Offers;
 import io.gossip.eventbus.internal.discovery.Provider;
 import io.gossip.eventbus.internal.discovery.ProviderIndex;
 import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.junit.internal.simulation.Member;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

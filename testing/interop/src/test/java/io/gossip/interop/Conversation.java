@@ -3,7 +3,7 @@ package io.gossip.interop;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;

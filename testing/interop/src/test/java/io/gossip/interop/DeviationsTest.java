@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;

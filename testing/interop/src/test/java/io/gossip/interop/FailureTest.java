@@ -4,8 +4,8 @@ package io.gossip.interop;
 import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Pause;
 import io.gossip.testkit.Waiting;
 import java.time.Duration;

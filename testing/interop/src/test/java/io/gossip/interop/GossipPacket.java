@@ -2,11 +2,11 @@
 package io.gossip.interop;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.message.Message;
-import io.gossip.core.wire.Decoded;
-import io.gossip.core.wire.Envelope;
-import io.gossip.core.wire.IdentityTable;
-import io.gossip.core.wire.MessageCodec;
+import io.gossip.core.internal.message.Message;
+import io.gossip.core.internal.wire.Decoded;
+import io.gossip.core.internal.wire.Envelope;
+import io.gossip.core.internal.wire.IdentityTable;
+import io.gossip.core.internal.wire.MessageCodec;
 import io.gossip.core.wire.ProtocolVersion;
 
 /** A datagram with its source and destination. */

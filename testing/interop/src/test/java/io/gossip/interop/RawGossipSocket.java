@@ -2,15 +2,15 @@
 package io.gossip.interop;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
+import io.gossip.core.internal.wire.Envelope;
+import io.gossip.core.internal.wire.IdentityTable;
+import io.gossip.core.internal.wire.MessageCodec;
+import io.gossip.core.internal.wire.MessageType;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.NodeDelta;
-import io.gossip.core.wire.Envelope;
-import io.gossip.core.wire.IdentityTable;
-import io.gossip.core.wire.MessageCodec;
-import io.gossip.core.wire.MessageType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.message.Message;
+import io.gossip.core.internal.message.Message;
+import io.gossip.core.internal.wire.Envelope;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.state.NodeDelta;
-import io.gossip.core.wire.Envelope;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

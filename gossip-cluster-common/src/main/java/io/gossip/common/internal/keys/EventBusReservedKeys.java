@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.keys;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

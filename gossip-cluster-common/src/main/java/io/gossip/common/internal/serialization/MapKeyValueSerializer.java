@@ -4,7 +4,7 @@ package io.gossip.common.internal.serialization;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
 import java.nio.ByteBuffer;

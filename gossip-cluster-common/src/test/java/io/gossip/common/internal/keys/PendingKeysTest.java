@@ -4,10 +4,10 @@ package io.gossip.common.internal.keys;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Copy;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;

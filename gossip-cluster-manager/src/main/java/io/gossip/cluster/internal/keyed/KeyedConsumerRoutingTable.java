@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.keyed;
 
-import io.gossip.core.ownership.Rendezvous;
+import io.gossip.core.internal.ownership.Rendezvous;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

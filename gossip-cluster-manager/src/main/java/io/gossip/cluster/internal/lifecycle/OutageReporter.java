@@ -6,7 +6,7 @@ import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
 import io.gossip.cluster.internal.status.GroupCheck;
 import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
 import java.util.Optional;

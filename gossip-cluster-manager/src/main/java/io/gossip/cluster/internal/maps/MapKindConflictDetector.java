@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;

@@ -2,7 +2,7 @@
 package io.gossip.cluster.internal.vertx;
 
 import io.gossip.transport.internal.security.ClientTlsHandshake;
-import io.gossip.transport.tls.ConnectionSecurity;
+import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;

@@ -3,7 +3,7 @@ package io.gossip.cluster.internal.vertx;
 
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.transport.GossipNode;
-import io.gossip.transport.tls.ConnectionSecurity;
+import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.netty.util.NetUtil;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

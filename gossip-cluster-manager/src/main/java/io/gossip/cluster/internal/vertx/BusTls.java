@@ -4,7 +4,8 @@ package io.gossip.cluster.internal.vertx;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.tls.ConnectionSecurity;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
 import java.lang.System.Logger;
@@ -30,7 +31,7 @@ final class BusTls {
                             + " Once all members have the secret and none uses 'send' (change that to 'accept' first),"
                             + " set it to 'refuse'");
         }
-        return node.connectionSecurity();
+        return NodeInternals.of(node).connectionSecurity();
     }
 
     private static void logApplicationTls(EventBusOptions options) {

@@ -7,10 +7,10 @@ import static io.gossip.cluster.internal.maps.MapKindConflictDetector.WEB_SESSIO
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyChange;
 import java.util.List;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.text;
 
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.regex.Pattern;

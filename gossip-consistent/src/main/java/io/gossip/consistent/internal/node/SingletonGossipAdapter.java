@@ -3,7 +3,7 @@ package io.gossip.consistent.internal.node;
 
 import io.gossip.consistent.internal.singleton.SingletonCandidacyManager;
 import io.gossip.core.engine.RefusedWriteException;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.SingletonCandidateAnnouncement;
 import java.util.Optional;

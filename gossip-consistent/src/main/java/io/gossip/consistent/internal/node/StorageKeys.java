@@ -5,7 +5,7 @@ import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
 import io.gossip.consistent.internal.group.StorageGossip;
 import io.gossip.consistent.internal.message.LogPosition;
 import io.gossip.consistent.internal.message.VoterId;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;

@@ -3,9 +3,9 @@ package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineStats.DatagramType;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.SolicitedResponseFilter;
 import io.gossip.core.internal.membership.TrackedMember;

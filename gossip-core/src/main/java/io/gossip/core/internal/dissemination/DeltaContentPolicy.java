@@ -3,11 +3,11 @@ package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.Profile;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.encoding.GossipWireFormat;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.table.Capabilities;

@@ -2,8 +2,8 @@
 package io.gossip.core.internal.dissemination;
 
 import io.gossip.core.engine.ProtocolChoice;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.state.NodeState;

@@ -4,16 +4,16 @@ package io.gossip.core.internal.dissemination;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.GossipConfig;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.internal.controlkeys.ControlKeyClassifier;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.memory.EntryFootprint;
 import io.gossip.core.internal.signedstate.SignatureVerificationScheduler;
 import io.gossip.core.state.AppliedDelta;
-import io.gossip.core.state.EntryFootprint;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
@@ -146,7 +146,7 @@ public final class StateSizeLimiter {
     private static long maxGrowthOf(NodeDelta delta) {
         long bytes = 0;
         for (KeyMutation mutation : delta.mutations()) {
-            bytes += EntryFootprint.of(mutation);
+            bytes += mutation.footprint();
         }
         return bytes;
     }

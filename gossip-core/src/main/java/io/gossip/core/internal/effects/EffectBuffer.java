@@ -4,7 +4,7 @@ package io.gossip.core.internal.effects;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -4,7 +4,7 @@ package io.gossip.core.internal.membership;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.state.NodeState;

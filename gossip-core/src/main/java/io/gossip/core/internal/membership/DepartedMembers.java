@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.membership;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.internal.table.Member;

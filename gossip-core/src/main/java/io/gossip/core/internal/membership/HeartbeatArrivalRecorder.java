@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.membership;
 
-import io.gossip.core.detection.PhiAccrualDetector;
+import io.gossip.core.internal.detection.PhiAccrualDetector;
 
 /** Reports heartbeat arrivals to the detector, and decides which of them yield a valid inter-arrival time. */
 public final class HeartbeatArrivalRecorder {

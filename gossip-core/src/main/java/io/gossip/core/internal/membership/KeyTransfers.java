@@ -11,7 +11,6 @@ import io.gossip.core.internal.table.Copy;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.state.AppliedDelta;
 import io.gossip.core.state.DeltaVerdict;
-import io.gossip.core.state.EntryFootprint;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
 import java.util.LinkedHashMap;
@@ -124,21 +123,21 @@ public final class KeyTransfers implements Copies {
 
     private void keep(Map<String, KeyMutation> kept, KeyMutation entry) {
         drop(kept, entry.key());
-        if (formerBytes + EntryFootprint.of(entry) <= members.config().maxStateBytes() / FORMER_SHARE_DIVISOR) {
+        if (formerBytes + entry.footprint() <= members.config().maxStateBytes() / FORMER_SHARE_DIVISOR) {
             kept.put(entry.key(), entry);
-            formerBytes += EntryFootprint.of(entry);
+            formerBytes += entry.footprint();
         }
     }
 
     private void drop(Map<String, KeyMutation> kept, String key) {
         KeyMutation entry = kept.remove(key);
-        formerBytes -= entry == null ? 0 : EntryFootprint.of(entry);
+        formerBytes -= entry == null ? 0 : entry.footprint();
     }
 
     private void dropFormer(NodeIdentity member) {
         Map<String, KeyMutation> kept = former.remove(member);
         if (kept != null) {
-            formerBytes -= kept.values().stream().mapToLong(EntryFootprint::of).sum();
+            formerBytes -= kept.values().stream().mapToLong(KeyMutation::footprint).sum();
         }
     }
 

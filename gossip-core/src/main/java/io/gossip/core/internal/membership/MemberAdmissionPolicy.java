@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.membership;
 
-import io.gossip.core.admission.DeadNodeMemory;
-import io.gossip.core.admission.HearsayTable;
-import io.gossip.core.admission.TokenBucket;
 import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.admission.DeadNodeMemory;
+import io.gossip.core.internal.admission.HearsayTable;
+import io.gossip.core.internal.admission.TokenBucket;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.table.IdentitySuccessionRule;

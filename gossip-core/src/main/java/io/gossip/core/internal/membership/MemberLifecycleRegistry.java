@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.membership;
 
-import io.gossip.core.admission.DeadNodeMemory;
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
-import io.gossip.core.detection.Hearing;
-import io.gossip.core.detection.PhiAccrualDetector;
 import io.gossip.core.engine.GossipConfig;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.admission.DeadNodeMemory;
+import io.gossip.core.internal.detection.Hearing;
+import io.gossip.core.internal.detection.PhiAccrualDetector;
 import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.IdentitySuccessionRule;
 import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.KeyChange;
@@ -70,7 +70,7 @@ public final class MemberLifecycleRegistry {
         this.unverified = new UnverifiedMemberSet(this::config);
         this.sender = new DigestSenderIdentifier(index, unverified);
         this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());
-        this.hearing = config.detector().rule().hearing(config.gossipInterval().toNanos(), config.fanout());
+        this.hearing = Hearing.of(config.detector().rule(), config.gossipInterval().toNanos(), config.fanout());
     }
 
     /** Returns the current configuration. */
@@ -101,7 +101,7 @@ public final class MemberLifecycleRegistry {
     private long replaceHearing(GossipConfig wanted, long nowNanos) {
         long beforeNanos = hearing.listenedNanos(nowNanos);
         long intervalNanos = wanted.gossipInterval().toNanos();
-        hearing = wanted.detector().rule().hearing(intervalNanos, wanted.fanout());
+        hearing = Hearing.of(wanted.detector().rule(), intervalNanos, wanted.fanout());
         hearing.paceChanged(intervalNanos, wanted.fanout(), nowNanos);
         return hearing.listenedNanos(nowNanos) - beforeNanos;
     }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.membership;
 
-import io.gossip.core.admission.TokenBucket;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.admission.TokenBucket;
 import java.util.function.Supplier;
 
 /**

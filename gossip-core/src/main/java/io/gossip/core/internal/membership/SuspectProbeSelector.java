@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.membership;
 
-import io.gossip.core.detection.PhiAccrualDetector;
 import io.gossip.core.engine.GossipConfig;
+import io.gossip.core.internal.detection.PhiAccrualDetector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.gossip.core.internal.signedstate;
 
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.event.ClusterEvent;
-import io.gossip.core.identity.Utf8;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.TrackedMember;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.signature.SignatureRules;
 import io.gossip.core.signature.TrustedSigner;

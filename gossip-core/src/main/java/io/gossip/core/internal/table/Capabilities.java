@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.table;
 
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.NodeState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -4,13 +4,13 @@ package io.gossip.core.internal.table;
 import static io.gossip.core.internal.table.IdentitySuccessionRule.hasTakenAddress;
 import static io.gossip.core.internal.table.IdentitySuccessionRule.hasTakenNodeId;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.KeyChange;
 import java.util.ArrayList;
 import java.util.Collections;

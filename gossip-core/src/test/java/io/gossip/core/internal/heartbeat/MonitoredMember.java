@@ -2,7 +2,7 @@
 package io.gossip.core.internal.heartbeat;
 
 import io.gossip.core.detection.DetectorSettings;
-import io.gossip.core.detection.PhiAccrualDetector;
+import io.gossip.core.internal.detection.PhiAccrualDetector;
 import io.gossip.core.internal.heartbeat.HeartbeatValidator.Verdict;
 import java.util.concurrent.TimeUnit;
 

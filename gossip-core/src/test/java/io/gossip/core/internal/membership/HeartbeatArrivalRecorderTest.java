@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.gossip.core.detection.DetectorRule;
 import io.gossip.core.detection.DetectorSettings;
-import io.gossip.core.detection.Hearing;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.detection.Hearing;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package io.gossip.core.internal.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.detection.PhiAccrualDetector;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.detection.PhiAccrualDetector;
 import io.gossip.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;

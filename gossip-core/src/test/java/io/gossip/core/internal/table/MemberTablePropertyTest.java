@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.table;
 
-import static io.gossip.core.engine.ReservedKeys.GONE;
-import static io.gossip.core.engine.ReservedKeys.GROUP;
-import static io.gossip.core.engine.ReservedKeys.ZONE;
 import static io.gossip.core.event.MemberState.DEAD;
 import static io.gossip.core.event.MemberState.LEFT;
 import static io.gossip.core.event.MemberState.LIVE;
+import static io.gossip.core.internal.keys.ReservedKeys.GONE;
+import static io.gossip.core.internal.keys.ReservedKeys.GROUP;
+import static io.gossip.core.internal.keys.ReservedKeys.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.ClusterEvent;

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.table;
 
-import static io.gossip.core.engine.ReservedKeys.GROUP;
-import static io.gossip.core.engine.ReservedKeys.ZONE;
+import static io.gossip.core.internal.keys.ReservedKeys.GROUP;
+import static io.gossip.core.internal.keys.ReservedKeys.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyChange;
 import java.util.List;
 import java.util.stream.IntStream;

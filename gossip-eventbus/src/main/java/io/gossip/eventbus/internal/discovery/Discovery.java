@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.discovery;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.eventbus.ClusterPicture;
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.PerVertx;

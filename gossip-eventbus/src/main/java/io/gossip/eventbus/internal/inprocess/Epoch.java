@@ -2,7 +2,6 @@
 package io.gossip.eventbus.internal.inprocess;
 
 import io.gossip.eventbus.ClusterPicture;
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Vertx;
 import java.util.Objects;

@@ -4,7 +4,6 @@ package io.gossip.eventbus.internal.inprocess;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.MembersPublication;

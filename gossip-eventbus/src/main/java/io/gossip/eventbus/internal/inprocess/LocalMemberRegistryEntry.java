@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.inprocess;
 
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipService;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.StreamTransport;
-import io.gossip.transport.tls.ConnectionSecurity;
+import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Shareable;
 import org.jspecify.annotations.Nullable;

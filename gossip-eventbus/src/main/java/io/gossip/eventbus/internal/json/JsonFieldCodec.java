@@ -7,7 +7,6 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.eventbus.StatusName;
 import io.gossip.eventbus.WriteCondition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,8 +2,8 @@
 package io.gossip.eventbus.internal.lifecycle;
 
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.ServiceOffer;

@@ -2,7 +2,7 @@
 package io.gossip.eventbus.internal.lifecycle;
 
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.NodeLocal;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.publication;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeSnapshot;
 import io.gossip.eventbus.ClusterPublication;

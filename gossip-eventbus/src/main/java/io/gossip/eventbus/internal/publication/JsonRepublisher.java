@@ -2,9 +2,9 @@
 package io.gossip.eventbus.internal.publication;
 
 import io.gossip.eventbus.ClusterPublication;
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.internal.inprocess.Footprint;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.Mailbox;

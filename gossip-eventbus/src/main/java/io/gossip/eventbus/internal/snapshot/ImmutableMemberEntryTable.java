@@ -3,8 +3,8 @@ package io.gossip.eventbus.internal.snapshot;
 
 import static io.gossip.eventbus.internal.snapshot.PredicateBinarySearch.firstIndex;
 
-import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;

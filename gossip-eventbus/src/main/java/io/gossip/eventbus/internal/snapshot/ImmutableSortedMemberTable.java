@@ -4,7 +4,7 @@ package io.gossip.eventbus.internal.snapshot;
 import static io.gossip.eventbus.internal.snapshot.PredicateBinarySearch.firstIndex;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.eventbus.MemberPicture;
 import java.util.AbstractList;
 import java.util.Arrays;

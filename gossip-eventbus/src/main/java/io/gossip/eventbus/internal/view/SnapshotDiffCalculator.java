@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.view;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ClusterPicture;

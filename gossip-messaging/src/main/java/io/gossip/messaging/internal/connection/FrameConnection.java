@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
-import io.gossip.core.identity.Utf8;
-import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.frame.FrameCodec;
-import io.gossip.messaging.frame.FrameException;
-import io.gossip.messaging.frame.FrameReader;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.FrameCodec;
+import io.gossip.messaging.internal.frame.FrameException;
+import io.gossip.messaging.internal.frame.FrameReader;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.timer.TimerHandle;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
 import io.vertx.core.Future;

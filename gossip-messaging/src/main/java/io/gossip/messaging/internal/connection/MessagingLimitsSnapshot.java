@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
-import io.gossip.messaging.frame.FrameCodec;
+import io.gossip.messaging.internal.frame.FrameCodec;
 
 /**
  * An immutable copy of the options that are read for every message, as primitive values.

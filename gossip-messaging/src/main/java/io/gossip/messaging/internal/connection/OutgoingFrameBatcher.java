@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
-import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.frame.FrameCodec;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.FrameCodec;
 import io.gossip.messaging.internal.vertx.VertxBufferSocketInternals;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.connection;
 
-import io.gossip.messaging.frame.Frame;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Environment;

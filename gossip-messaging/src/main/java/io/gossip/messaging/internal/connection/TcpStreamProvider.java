@@ -3,9 +3,9 @@ package io.gossip.messaging.internal.connection;
 
 import io.gossip.transport.ByteStream;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.gossip.transport.internal.security.FailureReportingSslEngineOptions;
 import io.gossip.transport.internal.vertx.UnsharedAddress;
-import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

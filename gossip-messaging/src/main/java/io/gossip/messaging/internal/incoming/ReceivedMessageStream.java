@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.incoming;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
+import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.messaging.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.incoming;
 
-import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.EventLoopExecutor;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.FrameCodec;
 import io.gossip.messaging.internal.metrics.MessagingCounter;
 import io.gossip.messaging.internal.metrics.MessagingCounterRegistry;
 import io.vertx.core.Context;

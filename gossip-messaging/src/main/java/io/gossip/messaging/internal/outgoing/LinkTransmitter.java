@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.outgoing;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.frame.Role;
 import io.gossip.messaging.internal.connection.FrameConnection;
 import io.gossip.messaging.internal.connection.ReconnectingDialer;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.Role;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Iterator;

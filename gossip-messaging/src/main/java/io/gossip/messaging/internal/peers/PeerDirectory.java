@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.peers;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
-import io.gossip.messaging.frame.FrameCodec;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.frame.FrameCodec;
 import io.gossip.transport.HostPort;
 import java.util.HashMap;
 import java.util.HashSet;

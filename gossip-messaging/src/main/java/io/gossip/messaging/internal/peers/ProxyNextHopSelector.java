@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging.internal.peers;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.frame.Role;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.gossip.messaging.internal.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.frame.Frame;
-import io.gossip.messaging.frame.FrameException;
-import io.gossip.messaging.frame.FrameReader;
 import io.gossip.messaging.frame.PeerId;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.FrameException;
+import io.gossip.messaging.internal.frame.FrameReader;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;

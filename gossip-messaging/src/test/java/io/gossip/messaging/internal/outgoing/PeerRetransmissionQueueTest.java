@@ -3,9 +3,9 @@ package io.gossip.messaging.internal.outgoing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.connection.MessagingLimitsSnapshot;
+import io.gossip.messaging.internal.frame.Frame;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.gossip.messaging.internal.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.messaging.frame.Frame;
 import io.gossip.messaging.frame.PeerId;
-import io.gossip.messaging.frame.Role;
+import io.gossip.messaging.internal.frame.Frame;
+import io.gossip.messaging.internal.frame.Role;
 import io.vertx.core.buffer.Buffer;
 import java.util.Comparator;
 import java.util.List;

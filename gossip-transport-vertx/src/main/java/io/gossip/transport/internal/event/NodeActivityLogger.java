@@ -3,9 +3,9 @@ package io.gossip.transport.internal.event;
 
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.Effect;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.wire.DecodeError;
 import java.lang.System.Logger;

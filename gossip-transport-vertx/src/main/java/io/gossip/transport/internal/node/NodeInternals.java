@@ -12,6 +12,7 @@ import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.persistence.DirectoryStore;
+import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.startup.SecretRule;
@@ -110,6 +111,9 @@ public abstract class NodeInternals {
 
     /** Returns the store of the node's data directory, if it has one. */
     public abstract Optional<DirectoryStore> directory();
+
+    /** Returns the TLS protection of TCP connections between members, which is {@link ConnectionSecurity#NONE} without a secret. */
+    public abstract ConnectionSecurity connectionSecurity();
 
     /** Returns the faults that the node observes in itself. */
     public abstract NodeHealth health();

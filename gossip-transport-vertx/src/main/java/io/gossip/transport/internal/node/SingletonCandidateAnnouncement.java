@@ -2,9 +2,9 @@
 package io.gossip.transport.internal.node;
 
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.transport.group.SingletonStatus;
 import java.util.Comparator;

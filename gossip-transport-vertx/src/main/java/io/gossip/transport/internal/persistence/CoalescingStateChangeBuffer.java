@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.persistence;
 
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.gossip.transport.internal.persistence;
 
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.engine.Gossiper;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.signature.SignatureForm;
 import io.gossip.core.state.EntryStatus;

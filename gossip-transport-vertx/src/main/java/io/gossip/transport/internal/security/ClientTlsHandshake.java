@@ -2,7 +2,6 @@
 package io.gossip.transport.internal.security;
 
 import io.gossip.transport.internal.vertx.NetSocketChannelAccessor;
-import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;

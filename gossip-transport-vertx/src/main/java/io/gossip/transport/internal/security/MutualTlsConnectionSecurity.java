@@ -4,7 +4,6 @@ package io.gossip.transport.internal.security;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.RateLimitedLog;
-import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.lang.System.Logger;

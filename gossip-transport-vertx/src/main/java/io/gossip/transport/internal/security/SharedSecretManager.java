@@ -2,15 +2,14 @@
 package io.gossip.transport.internal.security;
 
 import io.gossip.config.internal.file.FileContentChangeDetector;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.Transport;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
-import io.gossip.transport.tls.ConnectionSecurity;
 import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -3,9 +3,9 @@ package io.gossip.transport.internal.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.transport.internal.peer.PeerIdentityFrame;
 import io.gossip.transport.internal.peer.PeerPortConnectionHandle;
 import java.util.List;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.gossip.testkit.CapturedWarnings;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.tls.ConnectionSecurity;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.vertx.core.Future;

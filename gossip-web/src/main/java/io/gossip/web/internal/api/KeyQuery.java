@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
-import io.gossip.core.engine.ReservedKeys;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.snapshot.EntryChunk;

@@ -4,7 +4,7 @@ package io.gossip.web.internal.api;
 import io.gossip.common.internal.status.ClusterManagerProblemsJson;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;

@@ -2,7 +2,7 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;

@@ -2,9 +2,9 @@
 package io.gossip.web.internal.api;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;

@@ -6,7 +6,7 @@ import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.common.internal.status.StorageProblems;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
-import io.gossip.eventbus.GossipAddresses;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;

@@ -3,7 +3,7 @@ package io.gossip.web.internal.openapi;
 
 import io.gossip.core.engine.Profile;
 import io.gossip.eventbus.GossipOptions;
-import io.gossip.eventbus.ServiceTypes;
+import io.gossip.eventbus.internal.lifecycle.ServiceTypes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.gossip.web.internal.rendering;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;

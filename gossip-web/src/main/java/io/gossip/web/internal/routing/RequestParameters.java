@@ -2,7 +2,7 @@
 package io.gossip.web.internal.routing;
 
 import io.gossip.config.internal.text.DurationFormat;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.ArrayList;

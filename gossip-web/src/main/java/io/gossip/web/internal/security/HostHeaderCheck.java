@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.transport.HostPort;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.gossip.web.internal.routing.AccessLevel;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.ClusterMetrics;
 import io.gossip.cluster.GossipClusterManager;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;

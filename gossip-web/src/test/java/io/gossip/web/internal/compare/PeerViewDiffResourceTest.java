@@ -7,10 +7,10 @@ import static io.gossip.web.FakeNode.identity;
 import static io.gossip.web.FakeNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.core.engine.ReservedKeys;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.WebFixture;

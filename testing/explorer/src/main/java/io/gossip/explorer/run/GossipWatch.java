@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.table.Member;

@@ -8,7 +8,7 @@ import io.gossip.consistent.internal.state.ClientRequest;
 import io.gossip.consistent.internal.state.RaftLogRequest;
 import io.gossip.consistent.internal.state.StateMachineOperation.EndSession;
 import io.gossip.consistent.internal.state.StateMachineOperation.Put;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.explorer.check.Findings;
 import io.gossip.explorer.history.History;

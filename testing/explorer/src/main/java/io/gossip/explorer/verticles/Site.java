@@ -3,12 +3,12 @@ package io.gossip.explorer.verticles;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
-import io.gossip.eventbus.GossipAddresses;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.eventbus.internal.discovery.Discovery;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;

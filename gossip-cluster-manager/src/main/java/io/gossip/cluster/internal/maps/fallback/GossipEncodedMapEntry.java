@@ -4,7 +4,7 @@ package io.gossip.cluster.internal.maps.fallback;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
-import io.gossip.core.engine.ReservedKeys;
+import io.gossip.core.internal.keys.ReservedKeys;
 import org.jspecify.annotations.Nullable;
 
 /**

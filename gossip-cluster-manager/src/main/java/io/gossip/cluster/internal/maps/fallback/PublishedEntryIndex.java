@@ -5,7 +5,7 @@ import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.maps.store.LocalMapEntryStore;
 import io.gossip.cluster.internal.maps.store.QualifiedMapKey;
 import io.gossip.cluster.internal.maps.store.ReplicationHashFunctions;
-import io.gossip.core.identity.Utf8;
+import io.gossip.core.internal.text.Utf8;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

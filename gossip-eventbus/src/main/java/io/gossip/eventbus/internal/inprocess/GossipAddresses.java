@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.inprocess;
+
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.KeysPublication;
+import io.gossip.eventbus.MembersPublication;
+
+/**
+ * The local event bus addresses of one {@link GossipVerticle}.
+ *
+ * @param prefix the common prefix of the addresses, which must be unique among the verticles of a Vert.x instance
+ */
+public record GossipAddresses(String prefix) {
+    /** The default address prefix. */
+    public static final String DEFAULT_PREFIX = "gossip";
+
+    /**
+     * Validates the prefix.
+     *
+     * @throws IllegalArgumentException if the prefix is blank
+     */
+    public GossipAddresses {
+        if (prefix.isBlank()) {
+            throw new IllegalArgumentException(
+                    "addressPrefix must not be blank; the default is '" + DEFAULT_PREFIX + "'");
+        }
+    }
+
+    /** {@return the address of each {@link MembersPublication}, by default {@code gossip.members}} */
+    public String members() {
+        return prefix + ".members";
+    }
+
+    /** {@return the address of each {@link KeysPublication}, by default {@code gossip.keys}} */
+    public String keys() {
+        return prefix + ".keys";
+    }
+
+    /** {@return the address for requests, by default {@code gossip.service}} */
+    public String service() {
+        return prefix + ".service";
+    }
+
+    /** {@return the address of each {@link MembersPublication} as JSON, by default {@code gossip.members.json}} */
+    public String membersJson() {
+        return members() + ".json";
+    }
+
+    /** {@return the address of each {@link KeysPublication} as JSON, by default {@code gossip.keys.json}} */
+    public String keysJson() {
+        return keys() + ".json";
+    }
+}

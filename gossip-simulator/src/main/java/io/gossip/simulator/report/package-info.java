@@ -1,6 +1,0 @@
-/* SPDX-License-Identifier: Apache-2.0 */
-/** Formats simulation results as text, JSON and HTML. */
-@NullMarked
-package io.gossip.simulator.report;
-
-import org.jspecify.annotations.NullMarked;
