@@ -44,7 +44,7 @@ final class RequestAccessPolicy implements AccessPolicy {
     public void check(RoutingContext context, AccessLevel required) {
         csrfGuard.check(context, required);
         hosts.check(context, required);
-        tokens.ifPresent(authenticator -> authenticator.check(context, required));
+        tokens.ifPresentOrElse(authenticator -> authenticator.check(context, required), () -> CsrfGuard.checkWithoutToken(context, required));
     }
 
     @Override

@@ -87,6 +87,37 @@ class CsrfGuardTest {
         assertThat(write(host, "Sec-Fetch-Site", "same-origin").statusCode()).isEqualTo(200);
     }
 
+    /** To these hosts, a browser sends neither Origin nor Sec-Fetch-Site with the request for an image. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0.0.0:10000", "[::ffff:7f00:1]:10000", "[::]:10000", "192.0.2.7", "gossip.example"})
+    void rejectsAWriteByGetThatAPageCouldHaveSent(String host) {
+        allow("gossip.example");
+
+        WriteRoutesTest.assertProblem(get("/set_kv?key=k&value=v", host), 403, "Forbidden");
+        WriteRoutesTest.assertProblem(get("/update_service?service_type=storage", host), 403, "Forbidden");
+
+        assertThat(web.node.writes).isEmpty();
+        assertThat(get("/members", host).statusCode()).isEqualTo(200);
+        assertThat(write(host, "X-Other", "a program").statusCode()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1:10000", "127.0.0.2", "LocalHost:1", "[::1]:10000", "[0:0:0:0:0:0:0:1]:10000"})
+    void acceptsAWriteByGetWhereABrowserWouldHaveIdentifiedItself(String host) {
+        assertThat(get("/set_kv?key=k&value=v", host).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void acceptsAWriteByGetWithATokenAtAnyAddress() {
+        GossipWebOptions wanted = web.verticle().options();
+        wanted.getSecurity().setTokens(List.of(new AccessToken("writer-0123456789", TokenRole.WRITE)));
+        WebFixture.await(web.verticle().reconfigure(wanted));
+
+        Map<String, String> headers = Map.of("Host", "192.0.2.7", "Authorization", "Bearer writer-0123456789");
+
+        assertThat(web.get("/set_kv?key=k&value=v", headers).statusCode()).isEqualTo(200);
+    }
+
     private int writeThrough(String host, String origin, String... forwardingHeaders) {
         HttpRequest<Buffer> request = web.request(HttpMethod.POST, "/set_kv?key=k&value=v")
                 .putHeader("Host", host)

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.net.HostAndPort;
+import java.util.regex.Pattern;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.http.HttpServerRequest;
@@ -24,6 +27,9 @@ public final class CsrfGuard {
     private static final Set<String> SAME_ORIGIN_SITES =
             Set.of("same-origin", "none"); // "none" means typed by the user
 
+    /** The hosts to which browsers send {@code Sec-Fetch-Site} over plain HTTP. Java writes {@code ::1} in full. */
+    private static final Pattern SECURE_HOST = Pattern.compile("(?i)localhost|127(\\.\\d+){3}|\\[(::|(0:){7})1]");
+
     private final HostHeaderCheck hosts;
     private final Set<WebOrigin> allowedOrigins;
 
@@ -36,6 +42,27 @@ public final class CsrfGuard {
     public void check(RoutingContext context, AccessLevel requiredAccess) {
         if (requiredAccess == AccessLevel.WRITE) {
             checkWrite(context);
+        }
+    }
+
+    /**
+     * Rejects a write by GET that a page may have sent unrecognized, for example as an image. A browser sends no {@code Origin} with
+     * it, and no {@code Sec-Fetch-Site} to other ways of addressing the loopback, such as {@code 0.0.0.0}. A server that requires a
+     * token needs no such check, because a page cannot add that header without CORS.
+     */
+    public static void checkWithoutToken(RoutingContext context, AccessLevel requiredAccess) {
+        HttpServerRequest request = context.request();
+        HostAndPort target = request.authority(); // HTTP/1.0 may omit Host, and no browser uses it
+        if (requiredAccess == AccessLevel.WRITE
+                && request.method().equals(HttpMethod.GET)
+                && !request.headers().contains("Sec-Fetch-Site")
+                && !request.headers().contains("Origin")
+                && target != null
+                && !SECURE_HOST.matcher(target.host()).matches()) {
+            throw new HttpProblemException(
+                    403,
+                    "without tokens, a write by GET must address 127.0.0.1, [::1] or localhost, because any web page could"
+                            + " send it otherwise; use one of these, use POST or PUT, or configure tokens");
         }
     }
 
