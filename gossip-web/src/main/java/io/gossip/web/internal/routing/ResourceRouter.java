@@ -59,10 +59,10 @@ public final class ResourceRouter {
     }
 
     /** Installs these resources as the final handlers of a Vert.x router. */
-    public void addTo(Router router) {
+    public void addTo(Router router, RequestBodyBudget bodies) {
         router.route()
                 .handler(context -> find(context, context.request().path()).authorize(context, accessCheck));
-        router.route().handler(bodyHandler());
+        readBodies(router, bodies::admit, bodies::settle);
         router.route().handler(HttpResource::dispatch);
     }
 
@@ -72,17 +72,23 @@ public final class ResourceRouter {
      * @param own runs the resources on their context
      * @param onFailure responds to a failure, which the application's failure handlers then do not see
      */
-    public void mountOn(Router router, Executor own, BiConsumer<RoutingContext, Throwable> onFailure) {
+    public void mountOn(Router router, RequestBodyBudget bodies, Executor own, BiConsumer<RoutingContext, Throwable> onFailure) {
         Handler<RoutingContext> authorize =
                 context -> find(context, MountPath.rest(context)).authorize(context, accessCheck);
         router.route().handler(context -> attempt(authorize, context, onFailure));
-        // Reads skip it: over HTTP/2, it fails if the request has ended while an earlier handler was waiting.
-        router.route().method(HttpMethod.POST).method(HttpMethod.PUT).handler(bodyHandler());
+        readBodies(router, context -> attempt(bodies::admit, context, onFailure), bodies::settle);
         router.route().handler(context -> own.execute(() -> attempt(HttpResource::dispatch, context, onFailure)));
     }
 
-    private static BodyHandler bodyHandler() {
-        return BodyHandler.create(false).setBodyLimit(RequestBodyReader.MAX_BYTES);
+    /**
+     * Other methods skip this, so that only a client that may write can make the server keep a body. Also, over HTTP/2, a
+     * {@link BodyHandler} fails if the request has ended while an earlier handler was waiting.
+     */
+    private static void readBodies(Router router, Handler<RoutingContext> before, Handler<RoutingContext> after) {
+        BodyHandler read = BodyHandler.create(false).setBodyLimit(RequestBodyReader.MAX_BYTES);
+        for (Handler<RoutingContext> step : List.of(before, read, after)) {
+            router.route().method(HttpMethod.POST).method(HttpMethod.PUT).handler(step);
+        }
     }
 
     private static void attempt(
