@@ -171,6 +171,25 @@ class JsonServiceRequestTest {
                 .isEqualTo(404);
     }
 
+    @Test
+    void anErrorNeverRepeatsAHugeInput() {
+        String huge = "x".repeat(1_000_000);
+
+        assertThat(failure(action(huge))).hasMessageStartingWith("unknown action 'xxx").hasMessageEndingWith("leave");
+        for (JsonObject request : new JsonObject[] {
+            action(huge),
+            action("snapshot").put("page_bytes", huge),
+            action("awaitKnown").put("version", huge),
+            action("get").put("node_id", huge).put("key", "k"),
+            action("setService").put("type", huge),
+            action("gossip").put("address", huge),
+            action("remove").put("node_id", huge),
+            action("serveHttp").put("address", huge)
+        }) {
+            assertThat(String.valueOf(failure(request).getMessage()).length()).isLessThan(5_000);
+        }
+    }
+
     private static void append(JsonArray members, JsonArray more) {
         for (Object element : more) {
             JsonObject member = (JsonObject) element;

@@ -97,6 +97,14 @@ class HttpMessageTest {
     }
 
     @Test
+    void anErrorNeverRepeatsAHugeInput() {
+        String response = send("GET /update_service?shard=" + "x".repeat(100_000) + " HTTP/1.1\r\n" + HOST);
+
+        assertThat(response.length()).isLessThan(5_000);
+        assertThat(response).contains("Invalid shard 'xxx", "allowed: 0 and above");
+    }
+
+    @Test
     void handlesExpectContinue() {
         String asking = " HTTP/1.1\r\n" + HOST + "Expect: 100-continue\r\nContent-Length: 0\r\n";
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
+import java.util.concurrent.atomic.AtomicLong;
 import io.gossip.cli.config.OfferEntry;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.ServiceRegistry;
@@ -38,6 +39,9 @@ import java.util.function.Supplier;
 final class ConfiguredOffer extends VerticleBase {
     /** The limit of every check of an offer, after which its connection is of no use. */
     private static final int TIMEOUT_MILLIS = 2_000;
+
+    /** More than a page for health checks has, and little enough to read at every check. */
+    private static final int MAX_BODY_BYTES = 1024 * 1024;
 
     private final OfferEntry entry;
     private final HostPort address;
@@ -80,7 +84,7 @@ final class ConfiguredOffer extends VerticleBase {
         return () -> client.connect(server).compose(connection -> get(connection, path));
     }
 
-    /** The status decides. The body is still read until the limit, because many servers log an error if their client leaves early. */
+    /** The status decides. The body is still read up to the limits, because many servers log an error if their client leaves early. */
     private Future<Void> get(HttpClientConnection connection, String path) {
         Promise<Integer> status = Promise.promise();
         Timer limit = vertx.timer(TIMEOUT_MILLIS);
@@ -92,7 +96,13 @@ final class ConfiguredOffer extends VerticleBase {
                 .compose(HttpClientRequest::send)
                 .compose(response -> {
                     status.tryComplete(response.statusCode());
-                    // Without a handler, Vert.x logs an error when the limit ends the body.
+                    AtomicLong bodyBytes = new AtomicLong();
+                    response.handler(part -> {
+                        if (bodyBytes.addAndGet(part.length()) > MAX_BODY_BYTES) {
+                            limit.cancel();
+                        }
+                    });
+                    // Without a handler, Vert.x logs an error when a limit ends the body.
                     return response.exceptionHandler(cutOff -> {}).end();
                 })
                 .onFailure(status::tryFail)

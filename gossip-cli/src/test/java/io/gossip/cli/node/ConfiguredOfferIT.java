@@ -4,6 +4,7 @@ package io.gossip.cli.node;
 import static io.gossip.testkit.Waiting.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.http.HttpServerResponse;
 import io.gossip.cli.config.ConfigSources;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ServiceRegistry;
@@ -130,6 +131,26 @@ final class ConfiguredOfferIT {
         Waiting.until(() -> closed.get() >= 2, () -> hosts);
         assertThat(connections).hasSizeGreaterThan(1);
         assertThat(hosts).containsOnly("127.0.0.1:" + port);
+    }
+
+    @Test
+    void aCheckStopsReadingAnEndlessBody() throws IOException {
+        List<Long> sent = new CopyOnWriteArrayList<>();
+        int port = serve(request -> {
+            HttpServerResponse response = request.response().setChunked(true);
+            request.connection().closeHandler(ended -> sent.add(response.bytesWritten()));
+            writeForever(response, Buffer.buffer(new byte[256 * 1024]));
+        });
+
+        start("offer: {reports: http://:%d/}".formatted(port));
+
+        awaitOffer("reports ready", "");
+        Waiting.until(() -> sent.size() >= 3, () -> sent);
+        assertThat(sent).as("1 MiB and the buffers of two sockets").allMatch(bytes -> bytes < 16 * 1024 * 1024);
+    }
+
+    private void writeForever(HttpServerResponse response, Buffer part) {
+        response.write(part).onSuccess(written -> vertx.runOnContext(next -> writeForever(response, part)));
     }
 
     /** Other systems have only one loopback address. */

@@ -14,6 +14,7 @@ public final class ErrorTextSanitizer {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\s\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
 
     private static final int MAX_LENGTH = 500;
+    private static final int MAX_REPLY_LENGTH = 4_000;
 
     private ErrorTextSanitizer() {}
 
@@ -31,6 +32,19 @@ public final class ErrorTextSanitizer {
             return "no such file";
         }
         return unreadable instanceof AccessDeniedException ? "permission denied" : oneLine(unreadable);
+    }
+
+    /**
+     * Returns the error message for a client, cut to about 4,000 characters so that it never repeats a huge input. It keeps the
+     * beginning, which has the cause, and the end, which has the remedy.
+     */
+    public static String forReply(String message) {
+        if (message.length() <= MAX_REPLY_LENGTH) {
+            return message;
+        }
+        int end = message.length() - MAX_REPLY_LENGTH / 2;
+        return Utf8.shortened(message, MAX_REPLY_LENGTH / 2)
+                + message.substring(Character.isLowSurrogate(message.charAt(end)) ? end + 1 : end);
     }
 
     /** Returns the text as one printable line, truncated to about 500 characters. */

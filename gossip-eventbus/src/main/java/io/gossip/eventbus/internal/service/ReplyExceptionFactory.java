@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.service;
 
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.transport.store.NotStoredException;
 import io.vertx.core.eventbus.ReplyException;
@@ -23,7 +24,7 @@ final class ReplyExceptionFactory {
     }
 
     static ReplyException of(int code, String message) {
-        return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, message);
+        return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, ErrorTextSanitizer.forReply(message));
     }
 
     /** Maps a failure to a reply. Every failure other than a rejected request or write becomes a 503. */

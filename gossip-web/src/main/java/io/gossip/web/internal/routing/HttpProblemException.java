@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.eventbus.ReplyException;
@@ -24,13 +25,11 @@ public final class HttpProblemException extends RuntimeException {
     private static final Set<Integer> SERVICE_ERROR_CODES = Set.of(400, 403, 404, 412, 413, 422, 503, 507);
 
     private final int status;
-    private final String detail;
 
     /** Creates a problem. The detail says what was wrong with the request and how to correct it. */
     public HttpProblemException(int status, String detail) {
-        super(detail, null, false, false); // an expected response needs no stack trace
+        super(ErrorTextSanitizer.forReply(detail), null, false, false); // an expected response needs no stack trace
         this.status = status;
-        this.detail = detail;
     }
 
     public int status() {
@@ -38,7 +37,7 @@ public final class HttpProblemException extends RuntimeException {
     }
 
     public String detail() {
-        return detail;
+        return String.valueOf(getMessage());
     }
 
     /** Converts a failure to the problem for the client. An unexpected failure is logged and not disclosed. */
@@ -120,6 +119,6 @@ public final class HttpProblemException extends RuntimeException {
                 .put("type", "about:blank")
                 .put("title", title())
                 .put("status", status)
-                .put("detail", detail);
+                .put("detail", detail());
     }
 }
