@@ -70,7 +70,8 @@ final class ProgramIT {
         "2, node --gossip-interval soon",
         "2, node --advertise-addr 0.0.0.0:0",
         "2, node --service toaster",
-        "1, node --listen-addr no-such-host.invalid:0"
+        "2, node --listen-addr 0.0.0.0:0 --gossip-addr 127.0.0.1:0",
+        "1, node --listen-addr 127.0.0.1:0 --gossip-addr no-such-host.invalid:0"
     })
     void reportsErrorInOneLine(int status, String args) {
         CommandResult run = GossipProcess.run("", args.split(" "));

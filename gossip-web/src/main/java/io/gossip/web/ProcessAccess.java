@@ -85,7 +85,8 @@ final class ProcessAccess {
         return new IllegalStateException(addressSource(options) + ": " + failure.getMessage(), failure);
     }
 
-    private String addressSource(GossipWebOptions options) {
+    /** Returns the setting that holds the address. */
+    String addressSource(GossipWebOptions options) {
         return options.address().equals(settings.address())
                 ? settings.source(LISTEN_ADDRESS)
                 : "the address in GossipWebOptions";

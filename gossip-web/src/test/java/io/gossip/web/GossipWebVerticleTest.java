@@ -6,6 +6,7 @@ import static io.gossip.web.FakeNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import io.gossip.core.event.MemberState;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
@@ -101,7 +102,9 @@ class GossipWebVerticleTest {
 
     @Test
     void namesTheHostThatCannotBeBound() {
-        GossipWebVerticle foreign = new GossipWebVerticle(new GossipWebOptions().setHost("no-such-host.invalid"));
+        GossipWebVerticle foreign = new GossipWebVerticle(new GossipWebOptions()
+                .setHost("no-such-host.invalid")
+                .setSecurity(new WebSecurityOptions().setTokens(List.of(new AccessToken("reader-0123456789", TokenRole.READ)))));
 
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(foreign)))
                 .hasMessageStartingWith("cannot listen for HTTP at no-such-host.invalid:10000: ");

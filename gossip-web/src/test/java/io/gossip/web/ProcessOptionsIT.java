@@ -101,6 +101,7 @@ class ProcessOptionsIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "LISTEN_ADDR=0.0.0.0:PORT",
                 "LISTEN_ADDR=8080",
                 "MAX_CONNECTIONS=many",
                 "CORS_ORIGIN=*",
@@ -111,7 +112,7 @@ class ProcessOptionsIT {
             })
     void aBadSettingFailsTheStartNamesItsSourceAndLeavesThePortFree(String settings) throws IOException {
         List<String> names = new ArrayList<>();
-        for (String setting : settings.split(" ", -1)) {
+        for (String setting : settings.replace("PORT", "" + port).split(" ", -1)) {
             String[] parts = ("GOSSIP_" + setting).split("=", 2);
             variables.put(parts[0], parts[1]);
             names.add(parts[0]);

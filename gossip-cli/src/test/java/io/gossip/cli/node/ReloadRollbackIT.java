@@ -178,6 +178,13 @@ final class ReloadRollbackIT {
     }
 
     @Test
+    void aReloadThatWouldOpenHttpToTheNetworkAtTheNextStartChangesNothing() throws IOException {
+        GossipServer member = start(BASE);
+
+        unchanged(member, "node-id: first\nlisten-addr: 0.0.0.0:0\ngossip-addr: 127.0.0.1:0\n", "no token protects it");
+    }
+
+    @Test
     void aRejectedInitialKeyLeavesTheTokensUnchanged() throws IOException {
         GossipServer member = start(BASE);
         write("tokens", NEW_TOKEN);

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.vertx.core.Vertx;
 import java.util.List;
 
@@ -20,10 +21,9 @@ import java.util.List;
 public record HttpExposure(HostPort address, boolean isExposed) {
     /** {@return the exposure of a server on a real machine} */
     public static HttpExposure of(HostPort address) {
-        String host = address.host();
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(address.host());
         // A name below localhost is resolved like any other, and so could lead to another interface.
-        boolean isLoopback = HttpAddressAdvertiser.isLoopback(host)
-                && (address.literal().isPresent() || host.equalsIgnoreCase("localhost"));
+        boolean isLoopback = literal == null ? address.host().equalsIgnoreCase("localhost") : literal.isLoopbackAddress();
         return new HttpExposure(address, !isLoopback);
     }
 
@@ -37,11 +37,12 @@ public record HttpExposure(HostPort address, boolean isExposed) {
      *
      * @param hasTokens whether the server's own options make clients send a token
      * @param remedy how to give this kind of server tokens, as the beginning of a sentence
+     * @param addressSource the setting that holds the address
      */
-    public void requireTokens(boolean hasTokens, String remedy) {
+    public void requireTokens(boolean hasTokens, String remedy, String addressSource) {
         if (isExposed && !hasTokens) {
             throw new IllegalArgumentException(situation() + ", but no token protects it. " + remedy
-                    + ", or listen on 127.0.0.1:" + address.port());
+                    + ", or change " + addressSource + " to 127.0.0.1:" + address.port());
         }
     }
 
