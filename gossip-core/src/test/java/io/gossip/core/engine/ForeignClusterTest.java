@@ -36,7 +36,6 @@ class ForeignClusterTest {
     private final VirtualCluster cluster = new VirtualCluster(7);
     private final ProtocolChoice protocol;
     private long generation;
-    private Duration grace = GRACE;
 
     ForeignClusterTest(ProtocolChoice protocol) {
         this.protocol = protocol;
@@ -48,7 +47,7 @@ class ForeignClusterTest {
                 ++generation,
                 port,
                 Map.of("name", id),
-                b -> b.quickStart(true).protocolVersion(protocol).deadNodeGrace(grace),
+                b -> b.quickStart(true).protocolVersion(protocol).deadNodeGrace(GRACE),
                 seeds);
     }
 

@@ -54,8 +54,8 @@ public final class PendingKeys {
     }
 
     /**
-     * Judges a member without capabilities. A node announces its port once, just after its first capabilities. A voter rewrites those, so they arrive after the port, even
-     * if a relay that was behind has made the copy look whole.
+     * Judges a member without capabilities. A node announces its port once, just after its first capabilities. A voter rewrites
+     * those, so they arrive after the port, even if a relay that was behind has made the copy look whole.
      *
      * <p>Otherwise a first transfer counts only until its first key, because a Rust member must not delay a bootstrap for long. A node
      * whose initial and restored keys, which precede its port, are still arriving looks the same. That is a known limit.
