@@ -137,7 +137,8 @@ public final class KeyTransfers implements Copies {
     private void dropFormer(NodeIdentity member) {
         Map<String, KeyMutation> kept = former.remove(member);
         if (kept != null) {
-            formerBytes -= kept.values().stream().mapToLong(KeyMutation::footprint).sum();
+            formerBytes -=
+                    kept.values().stream().mapToLong(KeyMutation::footprint).sum();
         }
     }
 

@@ -70,7 +70,8 @@ public final class MemberLifecycleRegistry {
         this.unverified = new UnverifiedMemberSet(this::config);
         this.sender = new DigestSenderIdentifier(index, unverified);
         this.deadNodes = new DeadNodeMemory(config.deadNodeMemory());
-        this.hearing = Hearing.of(config.detector().rule(), config.gossipInterval().toNanos(), config.fanout());
+        this.hearing =
+                Hearing.of(config.detector().rule(), config.gossipInterval().toNanos(), config.fanout());
     }
 
     /** Returns the current configuration. */

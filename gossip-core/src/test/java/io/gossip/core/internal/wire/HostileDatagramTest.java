@@ -182,7 +182,8 @@ class HostileDatagramTest {
     void rejectsExcessiveEntryCountBeforeAllocating() {
         byte[] datagram = HexFormat.of().parseHex("53b00000ffff");
         assertThat(codec.decode(datagram))
-                .isEqualTo(new Undecodable(new Malformed(DecodeError.TRUNCATED, 4, "too short for 65535 digest entries")));
+                .isEqualTo(
+                        new Undecodable(new Malformed(DecodeError.TRUNCATED, 4, "too short for 65535 digest entries")));
     }
 
     @Test

@@ -59,14 +59,16 @@ public final class WebOptionTable {
             DEFAULT_GOSSIP_INTERVAL_MILLIS,
             "The maximum age of the heartbeats in the response to GET /.");
 
-    public static final Option<Integer> MAX_EVENT_STREAMS = OPTIONS.define(HTTP, "maxEventStreams", Form.whole(0, MAX_CLIENTS))
+    public static final Option<Integer> MAX_EVENT_STREAMS = OPTIONS.define(
+                    HTTP, "maxEventStreams", Form.whole(0, MAX_CLIENTS))
             .scopes(PROGRAM, VERTICLE)
             .defaultValue(DEFAULT_MAX_EVENT_STREAMS)
             .description("The maximum number of open event streams. 0 disables them.")
             .guidance("Each stream holds a connection and memory. Requests beyond the limit are rejected.")
             .live();
 
-    public static final Option<Integer> MAX_HELD_ANSWERS = OPTIONS.define(HTTP, "maxHeldAnswers", Form.whole(0, MAX_CLIENTS))
+    public static final Option<Integer> MAX_HELD_ANSWERS = OPTIONS.define(
+                    HTTP, "maxHeldAnswers", Form.whole(0, MAX_CLIENTS))
             .scopes(PROGRAM, VERTICLE)
             .defaultValue(DEFAULT_MAX_HELD_ANSWERS)
             .description("The maximum number of long polls that wait for a change. 0 disables them.")
