@@ -175,7 +175,9 @@ class JsonServiceRequestTest {
     void anErrorNeverRepeatsAHugeInput() {
         String huge = "x".repeat(1_000_000);
 
-        assertThat(failure(action(huge))).hasMessageStartingWith("unknown action 'xxx").hasMessageEndingWith("leave");
+        assertThat(failure(action(huge)))
+                .hasMessageStartingWith("unknown action 'xxx")
+                .hasMessageEndingWith("leave");
         for (JsonObject request : new JsonObject[] {
             action(huge),
             action("snapshot").put("page_bytes", huge),

@@ -214,7 +214,9 @@ public class GossipWebVerticle extends VerticleBase {
         exposure.requireSettings(dropped(options), DROPPED_REMEDY);
         WebSecurityOptions own = (files == null ? options : files.effective(options)).getSecurity();
         exposure.requireTokens(
-                own.isTokenRequired() || !own.getTokens().isEmpty(), files == null ? CODE_REMEDY : FILE_REMEDY, files == null ? "the address in GossipWebOptions" : files.addressSource(options));
+                own.isTokenRequired() || !own.getTokens().isEmpty(),
+                files == null ? CODE_REMEDY : FILE_REMEDY,
+                files == null ? "the address in GossipWebOptions" : files.addressSource(options));
         warnOfDrops(options);
         if (files == null) {
             return start(options);

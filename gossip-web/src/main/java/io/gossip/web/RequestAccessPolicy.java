@@ -44,7 +44,9 @@ final class RequestAccessPolicy implements AccessPolicy {
     public void check(RoutingContext context, AccessLevel required) {
         csrfGuard.check(context, required);
         hosts.check(context, required);
-        tokens.ifPresentOrElse(authenticator -> authenticator.check(context, required), () -> CsrfGuard.checkWithoutToken(context, required));
+        tokens.ifPresentOrElse(
+                authenticator -> authenticator.check(context, required),
+                () -> CsrfGuard.checkWithoutToken(context, required));
     }
 
     @Override

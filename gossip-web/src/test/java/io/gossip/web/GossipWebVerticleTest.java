@@ -6,7 +6,6 @@ import static io.gossip.web.FakeNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
 import io.gossip.core.event.MemberState;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
@@ -20,6 +19,7 @@ import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -104,7 +104,8 @@ class GossipWebVerticleTest {
     void namesTheHostThatCannotBeBound() {
         GossipWebVerticle foreign = new GossipWebVerticle(new GossipWebOptions()
                 .setHost("no-such-host.invalid")
-                .setSecurity(new WebSecurityOptions().setTokens(List.of(new AccessToken("reader-0123456789", TokenRole.READ)))));
+                .setSecurity(new WebSecurityOptions()
+                        .setTokens(List.of(new AccessToken("reader-0123456789", TokenRole.READ)))));
 
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(foreign)))
                 .hasMessageStartingWith("cannot listen for HTTP at no-such-host.invalid:10000: ");

@@ -5,15 +5,15 @@ import static io.gossip.testkit.Waiting.failure;
 import static io.gossip.testkit.Waiting.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.Transport;
-import io.gossip.core.identity.GossipAddress;
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.InMemoryNetwork;
+import io.gossip.transport.PlainDatagrams;
+import io.gossip.transport.Transport;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -140,7 +140,8 @@ class HttpExposureIT {
         GossipWebVerticle web = new GossipWebVerticle(options("shop.example", true));
         result(vertx.deployVerticle(web));
 
-        assertThat(result(web.reconfigure(options("127.0.0.1", false))).needRestart()).containsExactly("host");
+        assertThat(result(web.reconfigure(options("127.0.0.1", false))).needRestart())
+                .containsExactly("host");
 
         assertThat(status("127.0.0.1", "/api/v1/members", "")).isEqualTo(401);
         assertThat(status("127.0.0.1", "/api/v1/members", TOKEN)).isEqualTo(401);
@@ -151,7 +152,8 @@ class HttpExposureIT {
         GossipWebVerticle web = new GossipWebVerticle(options("127.0.0.1", false));
         result(vertx.deployVerticle(web));
 
-        assertThat(result(web.reconfigure(options("0.0.0.0", false))).needRestart()).containsExactly("host");
+        assertThat(result(web.reconfigure(options("0.0.0.0", false))).needRestart())
+                .containsExactly("host");
 
         assertThat(web.options().getHost()).isEqualTo("127.0.0.1");
     }
@@ -207,7 +209,8 @@ class HttpExposureIT {
     }
 
     private static boolean isBindable(String host) {
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getByName(NAMES.contains(" " + host) ? "127.0.0.1" : host))) {
+        try (ServerSocket probe =
+                new ServerSocket(0, 1, InetAddress.getByName(NAMES.contains(" " + host) ? "127.0.0.1" : host))) {
             return probe.isBound();
         } catch (IOException lacking) {
             return false;
@@ -220,7 +223,8 @@ class HttpExposureIT {
         return switch (way) {
             case VERTICLE -> vertx.deployVerticle(new GossipWebVerticle(web));
             case DEPLOYMENT_CONFIG ->
-                vertx.deployVerticle(GossipWebVerticle.class.getName(), new DeploymentOptions().setConfig(web.toJson()));
+                vertx.deployVerticle(
+                        GossipWebVerticle.class.getName(), new DeploymentOptions().setConfig(web.toJson()));
             case OF_PROCESS -> vertx.deployVerticle(new GossipWebVerticle(ofProcess(address, hasTokens)));
             case SERVER -> server("127.0.0.1:7280", web);
             case SERVER_AT_ITS_GOSSIP_ADDRESS -> server(address, new GossipWebOptions().setSecurity(web.getSecurity()));
@@ -275,6 +279,7 @@ class HttpExposureIT {
     private int status(String host, String path, String token) {
         String target = host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host;
         HttpRequest<Buffer> request = client.getAbs("http://" + new HostPort(target, port) + path);
-        return result((token.isEmpty() ? request : request.bearerTokenAuthentication(token)).send()).statusCode();
+        return result((token.isEmpty() ? request : request.bearerTokenAuthentication(token)).send())
+                .statusCode();
     }
 }

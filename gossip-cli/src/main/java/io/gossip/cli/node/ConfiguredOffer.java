@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.node;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.gossip.cli.config.OfferEntry;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.ServiceRegistry;
@@ -26,6 +25,7 @@ import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**

@@ -4,7 +4,6 @@ package io.gossip.cli.node;
 import static io.gossip.testkit.Waiting.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.http.HttpServerResponse;
 import io.gossip.cli.config.ConfigSources;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ServiceRegistry;
@@ -19,6 +18,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;

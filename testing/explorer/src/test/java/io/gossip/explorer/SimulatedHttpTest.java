@@ -26,7 +26,8 @@ class SimulatedHttpTest {
 
             HttpClientResponse response = cluster.call(
                     member,
-                    vertx -> client.request(HttpMethod.GET, 10_000, member.host().address(), "/api/v1/members")
+                    vertx -> client.request(
+                                    HttpMethod.GET, 10_000, member.host().address(), "/api/v1/members")
                             .compose(HttpClientRequest::send));
 
             assertThat(response.statusCode()).isEqualTo(200);

@@ -134,7 +134,8 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
         exposure.requireTokens(
                 tokens.areRequired(),
                 HttpExposure.tokenFileRemedy(
-                        "admin-read-token-file (GOSSIP_ADMIN_READ_TOKEN_FILE)", "admin-write-token-file"), "admin-addr");
+                        "admin-read-token-file (GOSSIP_ADMIN_READ_TOKEN_FILE)", "admin-write-token-file"),
+                "admin-addr");
         GossipWebOptions webOptions = webOptions(address, options);
         webOptions.getSecurity().setTokens(tokens.current(AccessToken::new)).setTokenRequired(tokens.areRequired());
         GossipWebVerticle web = new AdminWebVerticle(webOptions);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
-import io.gossip.transport.internal.vertx.PerVertx;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;

@@ -72,7 +72,8 @@ public final class ResourceRouter {
      * @param own runs the resources on their context
      * @param onFailure responds to a failure, which the application's failure handlers then do not see
      */
-    public void mountOn(Router router, RequestBodyBudget bodies, Executor own, BiConsumer<RoutingContext, Throwable> onFailure) {
+    public void mountOn(
+            Router router, RequestBodyBudget bodies, Executor own, BiConsumer<RoutingContext, Throwable> onFailure) {
         Handler<RoutingContext> authorize =
                 context -> find(context, MountPath.rest(context)).authorize(context, accessCheck);
         router.route().handler(context -> attempt(authorize, context, onFailure));

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.net.HostAndPort;
-import java.util.regex.Pattern;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.HttpProblemException;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Rejects cross-site request forgery: writes that a page of another origin makes a browser send. Browsers identify the

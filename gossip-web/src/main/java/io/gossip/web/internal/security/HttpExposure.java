@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
-import io.netty.util.NetUtil;
-import java.net.InetAddress;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Environment;
+import io.netty.util.NetUtil;
 import io.vertx.core.Vertx;
+import java.net.InetAddress;
 import java.util.List;
 
 /**
@@ -23,7 +23,8 @@ public record HttpExposure(HostPort address, boolean isExposed) {
     public static HttpExposure of(HostPort address) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(address.host());
         // A name below localhost is resolved like any other, and so could lead to another interface.
-        boolean isLoopback = literal == null ? address.host().equalsIgnoreCase("localhost") : literal.isLoopbackAddress();
+        boolean isLoopback =
+                literal == null ? address.host().equalsIgnoreCase("localhost") : literal.isLoopbackAddress();
         return new HttpExposure(address, !isLoopback);
     }
 
@@ -41,8 +42,8 @@ public record HttpExposure(HostPort address, boolean isExposed) {
      */
     public void requireTokens(boolean hasTokens, String remedy, String addressSource) {
         if (isExposed && !hasTokens) {
-            throw new IllegalArgumentException(situation() + ", but no token protects it. " + remedy
-                    + ", or change " + addressSource + " to 127.0.0.1:" + address.port());
+            throw new IllegalArgumentException(situation() + ", but no token protects it. " + remedy + ", or change "
+                    + addressSource + " to 127.0.0.1:" + address.port());
         }
     }
 

@@ -56,7 +56,8 @@ class RequestBodyBudgetTest {
         HttpClientResponse refused = send(HttpMethod.PUT, RequestBodyBudget.SMALL_BYTES + 1);
         assertThat(refused.statusCode()).isEqualTo(503);
         assertThat(refused.getHeader("Retry-After")).isEqualTo("1");
-        assertThat(send(HttpMethod.PUT, RequestBodyBudget.SMALL_BYTES).statusCode()).isEqualTo(200);
+        assertThat(send(HttpMethod.PUT, RequestBodyBudget.SMALL_BYTES).statusCode())
+                .isEqualTo(200);
         assertThat(send(HttpMethod.GET, 0).statusCode()).isEqualTo(200);
 
         announced.end("x".repeat(LARGE - 1));
@@ -97,16 +98,20 @@ class RequestBodyBudgetTest {
                 .add(HttpResource.at("/key").read(RoutingContext::end).write(HttpMethod.PUT, RoutingContext::end))
                 .add(HttpResource.at("/wait").read(waiting::complete).write(HttpMethod.PUT, waiting::complete));
         Router router = Router.router(vertx);
-        router.route().failureHandler(context -> HttpProblemException.of(context.failure(), 400).respond(context));
+        router.route()
+                .failureHandler(context ->
+                        HttpProblemException.of(context.failure(), 400).respond(context));
         if (server == Server.OWN) {
             resources.addTo(router, budget);
         } else {
             resources.mountOn(router, budget, Runnable::run, FailureResponder::send);
         }
-        port = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
+        port = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
+                .actualPort();
         client = vertx.createHttpClient(
                 new HttpClientOptions()
-                        .setProtocolVersion(server == Server.MOUNT_WITH_HTTP_2 ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1)
+                        .setProtocolVersion(
+                                server == Server.MOUNT_WITH_HTTP_2 ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1)
                         .setHttp2ClearTextUpgrade(false),
                 new PoolOptions().setHttp1MaxSize(10));
     }
