@@ -48,7 +48,7 @@ class MemberTest {
     }
 
     private static int size(Member member) {
-        return member.manager().getNodes().size();
+        return member.reachable().size();
     }
 
     private static Future<AsyncMap<String, String>> map(Vertx vertx) {
@@ -121,6 +121,8 @@ class MemberTest {
                 Fault fault = begin.get();
                 simulation.sleep(ofSeconds(60));
                 assertThat(size(members.get(0))).isEqualTo(2);
+                simulation.sleep(ofSeconds(30)); // node-left-delay
+                assertThat(members.get(0).manager().getNodes()).hasSize(2);
 
                 fault.end();
                 simulation.sleep(ofSeconds(60));
