@@ -15,6 +15,9 @@ import java.util.List;
  * {@code member.log} and flushed to disk. The log is compacted when it has grown to several times its compacted size. A
  * directory serves one node, and the file {@code lock} keeps others out.
  *
+ * <p>Only the owner can read the files, where the file system has POSIX permissions. The same holds for the directory,
+ * unless it has other files or belongs to another user.
+ *
  * <p>The store uses a text log instead of a database, because it holds little data and is read only at startup. Each
  * line has its own checksum, so a damaged line does not affect the others, and an operator can read, search and repair
  * the file.
@@ -34,7 +37,7 @@ public final class FileMemberStore implements MemberStore {
      */
     public FileMemberStore(Path directory) {
         this.directory = directory;
-        this.log = new MemberLog(SystemDisk.DEFAULT_PERMISSIONS, System::currentTimeMillis, directory);
+        this.log = new MemberLog(SystemDisk.OWNER_ONLY, System::currentTimeMillis, directory);
     }
 
     /** {@return the data directory} */

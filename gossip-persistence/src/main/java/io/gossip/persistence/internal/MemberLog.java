@@ -70,6 +70,7 @@ public final class MemberLog implements MemberStore {
         boolean wasUsed = DataDirectoryLock.wasUsedBefore(disk, directory);
         DataDirectoryLock acquired = acquireLock();
         try {
+            restrictAccess();
             image = read(wasUsed);
             compact();
             MemberMemory memory = image.memory();
@@ -81,6 +82,15 @@ public final class MemberLog implements MemberStore {
         } catch (RuntimeException | Error e) {
             release(acquired);
             throw e;
+        }
+    }
+
+    /** The files may come from a backup, or from a process with a wider umask. */
+    private void restrictAccess() {
+        try {
+            disk.restrict(directory, name -> name.startsWith("member.log") || name.equals("lock"));
+        } catch (IOException e) { // a mounted volume often belongs to root; the compaction still creates a private log
+            logger.log(Level.DEBUG, "cannot restrict the permissions of " + directory, e);
         }
     }
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class FileMemberStoreTest {
@@ -60,6 +61,42 @@ class FileMemberStoreTest {
                         "2aa41f4a {\"peers\":[]}",
                         "0c6ba66e {\"set\":\"color\",\"value\":\"red\"}",
                         "0b796844 {\"delete\":\"size\"}");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void createsItsFilesForTheOwnerOnly() throws IOException {
+        store().open();
+
+        assertThat(permissions(directory())).isEqualTo("rwx------");
+        assertThat(permissions(log())).isEqualTo("rw-------");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"member.log.new, rwx------", "member.log.damaged-1, rwx------", "other, rwxr-xr-x"})
+    @DisabledOnOs(OS.WINDOWS)
+    void takesExistingFilesFromOtherUsersAndAlsoADirectoryThatItDoesNotShare(String further, String ofDirectory)
+            throws IOException {
+        FileMemberStore first = store();
+        first.open();
+        first.append(List.of(set("color", "red")));
+        first.close();
+        Path file = Files.createFile(directory().resolve(further));
+        Files.setPosixFilePermissions(directory(), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(log(), PosixFilePermissions.fromString("rw-r--r--"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+        assertThat(store().open().keys()).hasSize(1);
+
+        assertThat(permissions(log())).isEqualTo("rw-------");
+        assertThat(permissions(directory())).isEqualTo(ofDirectory);
+        if (!further.endsWith(".new")) { // that one has become the log
+            assertThat(permissions(file)).isEqualTo(further.equals("other") ? "rw-r--r--" : "rw-------");
+        }
+    }
+
+    private static String permissions(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,14 @@ public interface Disk {
 
     /** Creates a directory that does not exist, in one that does. */
     void createDirectory(Path directory) throws IOException;
+
+    /**
+     * Takes the permissions of everyone but the owner from some files of a directory. The directory loses them too, unless it
+     * has other files, which may be another user's. A disk without permissions does nothing.
+     *
+     * @param isOwn selects the files by name
+     */
+    default void restrict(Path directory, Predicate<String> isOwn) throws IOException {}
 
     /** Renames a file atomically within its directory, and replaces the target if it exists. */
     void rename(Path file, Path target) throws IOException;

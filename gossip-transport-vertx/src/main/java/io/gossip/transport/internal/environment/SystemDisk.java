@@ -19,21 +19,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The real file system. */
 public enum SystemDisk implements Disk {
     /** Creates files and directories that only their owner can use, where the file system has POSIX permissions. */
-    OWNER_ONLY,
-    /** Creates files and directories with the default permissions of the process. */
-    DEFAULT_PERMISSIONS;
+    OWNER_ONLY;
 
     /** The JDK copies a heap buffer into a direct one of the same size, which the thread keeps. */
     private static final int MAX_TRANSFER_BYTES = 1 << 20;
@@ -56,9 +57,12 @@ public enum SystemDisk implements Disk {
         return FileChannel.open(file, Set.of(options), permissions(file, "rw-------"));
     }
 
-    private FileAttribute<?>[] permissions(Path path, String ownerOnly) {
-        return this == OWNER_ONLY
-                        && path.getFileSystem().supportedFileAttributeViews().contains("posix")
+    private static boolean hasPermissions(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    private static FileAttribute<?>[] permissions(Path path, String ownerOnly) {
+        return hasPermissions(path)
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(ownerOnly))
                 }
@@ -98,6 +102,29 @@ public enum SystemDisk implements Disk {
     @Override
     public void createDirectory(Path directory) throws IOException {
         Files.createDirectory(directory, permissions(directory, "rwx------"));
+    }
+
+    @Override
+    public void restrict(Path directory, Predicate<String> isOwn) throws IOException {
+        if (!hasPermissions(directory)) {
+            return;
+        }
+        List<String> names = list(directory);
+        for (String name : names) {
+            if (isOwn.test(name)) {
+                restrict(directory.resolve(name));
+            }
+        }
+        if (names.stream().allMatch(isOwn)) {
+            restrict(directory);
+        }
+    }
+
+    private static void restrict(Path path) throws IOException {
+        Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(path));
+        if (permissions.retainAll(PosixFilePermissions.fromString("rwx------"))) {
+            Files.setPosixFilePermissions(path, permissions);
+        }
     }
 
     @Override
