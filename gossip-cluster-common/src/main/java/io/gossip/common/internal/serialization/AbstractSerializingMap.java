@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Classes are loaded by the context class loader that the calling thread had at the time of the call.
  *   <li>Only what a call returns is decoded. If {@code remove} cannot decode the removed value, it logs a warning and returns null.
  *   <li>An {@linkplain UnreadableSessions unreadable web session} is absent for {@code get}, {@code values} and {@code entries}.
+ *   <li>The map of vertx-web's session store neither stores nor reads Java serialization. Sessions need none, and any request can
+ *       make a member read an entry of that map. Such a value counts as an unreadable session.
  *   <li>Returned collections are mutable copies, and large results are decoded on a worker thread.
  * </ul>
  *
@@ -55,13 +57,17 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     /** The fixed cost of decoding one object, expressed in bytes. */
     private static final int BYTES_PER_OBJECT = 128;
 
+    private static final String NO_JAVA_SERIALIZATION = "the map of web sessions does not allow Java serialization";
+
     private final String name;
+    private final boolean isSessionMap;
     private final MapValueFormat<E> valueFormat;
     private final UnreadableSessions sessions;
 
     /** Creates a map whose values are stored in the given format. Errors name the map. */
     protected AbstractSerializingMap(String name, MapValueFormat<E> valueFormat, UnreadableSessions sessions) {
         this.name = name;
+        this.isSessionMap = name.equals(UnreadableSessions.SESSION_MAP);
         this.valueFormat = valueFormat;
         this.sessions = sessions;
     }
@@ -177,7 +183,11 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     /** Encodes a key that the operation may store. */
     protected final String encodeKey(K key) {
-        return MapKeyCodec.encodeForWrite(key);
+        String encoded = MapKeyCodec.encodeForWrite(key);
+        if (isSessionMap && MapKeyValueSerializer.isJavaSerialized(encoded)) {
+            throw notForSessionMap(key);
+        }
+        return encoded;
     }
 
     /** Encodes a key that the operation only looks up. */
@@ -187,7 +197,19 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
 
     /** Encodes a value that the operation may store. */
     protected final E encodeValue(V value) {
-        return valueFormat.encode(value);
+        E encoded = valueFormat.encode(value);
+        if (isRefused(encoded)) {
+            throw notForSessionMap(value);
+        }
+        return encoded;
+    }
+
+    private boolean isRefused(E value) {
+        return isSessionMap && valueFormat.isJavaSerialized(value);
+    }
+
+    private static IllegalArgumentException notForSessionMap(Object object) {
+        return SerializationExceptionFactory.notWritable(object, NO_JAVA_SERIALIZATION + ". Use another map", null);
     }
 
     /** {@return the application's time to live, with {@link #NO_EXPIRY} for 0 or below} */
@@ -217,6 +239,9 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     @SuppressWarnings("unchecked")
     private K decodeKey(String encoded, ClassLoader loader) {
         try {
+            if (isSessionMap && MapKeyValueSerializer.isJavaSerialized(encoded)) {
+                throw SerializationExceptionFactory.notReadable(NO_JAVA_SERIALIZATION, null);
+            }
             return (K) MapKeyCodec.decode(encoded, loader);
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             throw SerializationExceptionFactory.unreadableKey(name, unreadable);
@@ -226,11 +251,14 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     @SuppressWarnings("unchecked")
     private @Nullable V decodeValue(E encoded, ClassLoader loader, boolean skipsUnreadableSession) {
         try {
+            if (isRefused(encoded)) {
+                throw SerializationExceptionFactory.notReadable(NO_JAVA_SERIALIZATION, null);
+            }
             return (V) valueFormat.decode(encoded, loader);
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             if (skipsUnreadableSession
                     && unreadable instanceof IllegalStateException wellFormed
-                    && UnreadableSessions.isSession(valueFormat.toBinary(encoded))) {
+                    && (isRefused(encoded) || UnreadableSessions.isSession(valueFormat.toBinary(encoded)))) {
                 sessions.report(name, wellFormed);
                 return null;
             }

@@ -136,6 +136,16 @@ public final class MapKeyValueSerializer {
                 && utf8(encoded, CLASS_NAME_OFFSET, contentOffset(encoded)).equals(className);
     }
 
+    /** {@return whether reading a binary form would run Java deserialization} */
+    static boolean isJavaSerialized(byte[] encoded) {
+        return encoded.length > 0 && encoded[0] == SERIALIZABLE;
+    }
+
+    /** {@return whether reading a text form would run Java deserialization} */
+    static boolean isJavaSerialized(String text) {
+        return !text.isEmpty() && text.charAt(0) == SERIALIZABLE;
+    }
+
     /** Deserializes the text form, as {@link #decode} does the binary form. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public static <T> T read(String text, ClassLoader loader) {

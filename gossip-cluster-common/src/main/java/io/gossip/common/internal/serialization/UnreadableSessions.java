@@ -19,6 +19,9 @@ import java.util.Set;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class UnreadableSessions {
+    /** The map of vertx-web's clustered session store. */
+    public static final String SESSION_MAP = "vertx-web.sessions";
+
     private static final NodeLocal<UnreadableSessions> OF_NODE = new NodeLocal<>(UnreadableSessions::new);
 
     private static final Logger LOG = VertxAwareLoggerFactory.of(UnreadableSessions.class);

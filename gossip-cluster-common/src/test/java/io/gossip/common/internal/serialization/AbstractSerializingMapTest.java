@@ -11,6 +11,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
+import java.io.IOException;
+import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,44 @@ class AbstractSerializingMapTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> await(map.keys()))
                 .withMessageContainingAll("a key of the shared map 'carts'", "clear the map");
+    }
+
+    @Test
+    void theSessionMapRunsNoJavaDeserialization() throws Exception {
+        LocalMap sessions = new LocalMap("vertx-web.sessions");
+        await(map.put("id", new Counted()));
+        await(map.put(new Counted(), 1));
+        sessions.stored.putAll(map.stored);
+        Counted.READS.set(0);
+
+        assertThat(await(sessions.get("id"))).isNull();
+        assertThat(await(sessions.values())).containsExactly(1);
+        assertThatIllegalStateException().isThrownBy(() -> await(sessions.keys()));
+        assertThatIllegalStateException().isThrownBy(() -> await(sessions.entries()));
+        assertThat(await(sessions.remove("id"))).isNull();
+        assertThat(Counted.READS).hasValue(0);
+
+        assertThat(await(map.get("id"))).isInstanceOf(Counted.class);
+        assertThat(Counted.READS).as("another map reads it").hasValue(1);
+    }
+
+    @Test
+    void theSessionMapRejectsWhatItWouldNotRead() {
+        LocalMap sessions = new LocalMap("vertx-web.sessions");
+
+        assertThat(sessions.put("id", new Counted()).cause()).isInstanceOf(IllegalArgumentException.class);
+        assertThat(sessions.put(new Counted(), 1).cause()).isInstanceOf(IllegalArgumentException.class);
+        assertThat(sessions.stored).isEmpty();
+    }
+
+    private static final class Counted implements Serializable {
+        private static final long serialVersionUID = 1;
+        static final AtomicInteger READS = new AtomicInteger();
+
+        private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+            in.defaultReadObject();
+            READS.incrementAndGet();
+        }
     }
 
     @Test
@@ -197,7 +238,11 @@ class AbstractSerializingMapTest {
         private Future<Void> gate = Future.succeededFuture();
 
         LocalMap() {
-            super("carts", MapValueFormat.BINARY, new UnreadableSessions());
+            this("carts");
+        }
+
+        LocalMap(String name) {
+            super(name, MapValueFormat.BINARY, new UnreadableSessions());
         }
 
         @Override

@@ -2,6 +2,7 @@
 package io.gossip.cluster.internal.maps;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberEvent;
@@ -36,7 +37,7 @@ import java.util.Set;
  */
 public final class MapKindConflictDetector {
     /** The map of vertx-web's {@code ClusteredSessionStore}, unless it is given another name. */
-    public static final String WEB_SESSIONS = "vertx-web.sessions";
+    public static final String WEB_SESSIONS = UnreadableSessions.SESSION_MAP;
 
     /** The prefix of one key for each name in a member's {@code setEventualMaps}. */
     public static final String EVENTUAL_KEY_PREFIX = EventBusReservedKeys.NODE + "-eventual/";
