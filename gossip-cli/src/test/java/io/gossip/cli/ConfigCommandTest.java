@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConfigCommandTest {
     @TempDir
@@ -71,6 +73,24 @@ final class ConfigCommandTest {
             assertThat(run.status()).isZero();
             assertThat(run.err()).contains(file + ":1: ignoring a YAML tag");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # options                                   | status | mentions a missing secret
+            --gossip-addr 0.0.0.0:7280                  | 2      | true
+            --gossip-addr [2001:db8::1]:7280            | 2      | true
+            --seed 192.0.2.1:7280                       | 2      | true
+            --seed members:7280                         | 0      | true
+            --seed 192.0.2.1:7280 --plain send          | 0      | false
+            --seed 192.0.2.1:7280 --plain accept        | 2      | false
+            --seed localhost:7280 --gossip-addr [::1]:1 | 0      | false
+            """)
+    void agreesWithTheStartOnAMissingSecret(String options, int status, boolean isMentioned) {
+        CommandResult run = CommandResult.of(("config " + options).split(" ", -1));
+
+        assertThat(run.status()).as(run.err()).isEqualTo(status);
+        assertThat(run.err().contains("gossip secret new")).as(run.err()).isEqualTo(isMentioned);
     }
 
     @Test

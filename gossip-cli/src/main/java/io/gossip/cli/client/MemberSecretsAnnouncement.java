@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gossip.core.internal.keys.ReservedKeys;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +33,22 @@ public record MemberSecretsAnnouncement(List<String> names, String plain) {
 
     /** Fetches the secrets that a member announces for itself. */
     public static MemberSecretsAnnouncement of(NodeHttpClient member) {
-        return parse(member.get("/api/v1/keys", Map.of("prefix", ReservedKeys.SECRETS, "reserved", "true"))
-                .path("keys")
-                .path(0)
-                .path("value")
-                .asText());
+        return parse(value(member.get("/api/v1/keys", Map.of("prefix", ReservedKeys.SECRETS, "reserved", "true"))));
+    }
+
+    /** Fetches the value of the key for a node id, as a member has it. */
+    public static String fetch(NodeHttpClient member, String nodeId) {
+        return value(member.get(
+                "/api/v1/keys", Map.of("node_id", nodeId, "prefix", ReservedKeys.SECRETS, "reserved", "true")));
+    }
+
+    private static String value(JsonNode response) {
+        return response.path("keys").path(0).path("value").asText();
+    }
+
+    /** {@return whether this member accepts datagrams that are not encrypted} */
+    public boolean acceptsPlain() {
+        return !plain.equals("refuse");
     }
 
     /** {@return the name of the secret that encrypts the member's datagrams; empty if it sends them unencrypted} */
@@ -46,6 +58,6 @@ public record MemberSecretsAnnouncement(List<String> names, String plain) {
 
     /** {@return whether this member accepts the datagrams of another} */
     public boolean accepts(MemberSecretsAnnouncement sender) {
-        return sender.encrypting().map(names::contains).orElse(!plain.equals("refuse"));
+        return sender.encrypting().map(names::contains).orElse(acceptsPlain());
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.operator;
 
+import io.gossip.cli.client.MemberSecretsAnnouncement;
 import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
@@ -9,6 +10,7 @@ import io.gossip.cli.doctor.DiagnosisReader;
 import io.gossip.cli.doctor.DiagnosticCheckRunner;
 import io.gossip.cli.doctor.DiagnosticEvidence;
 import io.gossip.cli.doctor.EvidenceCollector;
+import io.gossip.cli.doctor.OpenClusterCheck;
 import io.gossip.cli.doctor.PortReachabilityChecks;
 import io.gossip.transport.internal.security.SecretFile;
 import io.gossip.transport.internal.security.SharedSecret;
@@ -69,10 +71,16 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
         Diagnosis diagnosis = new DiagnosisReader(node).read();
         List<Finding> findings = new ArrayList<>(diagnosis.findings());
         Optional<String> role = Optional.empty();
+        Optional<Finding> open = Optional.empty();
         if (diagnosis.isComplete()) {
             DiagnosticEvidence evidence = new EvidenceCollector(node, tokenForPeers, probeTimeout, secrets()).collect();
             findings.addAll(DiagnosticCheckRunner.of(evidence));
             findings.addAll(Finding.fold(new PortReachabilityChecks(node, probeTimeout).examine(evidence)));
+            open = OpenClusterCheck.examine(
+                    evidence.node().self(),
+                    evidence.members(),
+                    nodeId -> MemberSecretsAnnouncement.parse(MemberSecretsAnnouncement.fetch(node, nodeId)));
+            open.ifPresent(findings::add);
             role = evidence.role();
             if (role.isPresent() && !json) {
                 streams.line(TextTable.visible(evidence.node().self().nodeId() + " is a " + role.get()
@@ -86,7 +94,7 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
             streams.json(json(findings, healthy, role));
         } else {
             findings.forEach(this::print);
-            if (healthy) {
+            if (healthy && open.isEmpty()) {
                 streams.line((findings.isEmpty() ? "" : "otherwise ") + "nothing is wrong with " + node.url());
             }
         }

@@ -110,7 +110,7 @@ final class SecretRotationPlanner {
                     "no secret-file",
                     names(holders, holder -> !holder.plain().equals(SEND)),
                     "still encrypting",
-                    "all members send plain datagrams"));
+                    "all members send plain datagrams; keep plain: send, or they do not start beyond the loopback"));
         }
         if (holders.stream().anyMatch(holder -> !holder.plain().equals(REFUSE))) {
             steps.add(step("plain: refuse", senders, "sending plain datagrams", "no member sends plain datagrams"));

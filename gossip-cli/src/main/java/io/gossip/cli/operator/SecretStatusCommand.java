@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gossip.cli.client.MemberSecretsAnnouncement;
 import io.gossip.cli.client.NodeHttpClient;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import io.gossip.cli.operator.SecretRotationPlanner.MemberSecrets;
 import io.gossip.cli.operator.SecretRotationPlanner.Step;
-import io.gossip.core.internal.keys.ReservedKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ public final class SecretStatusCommand extends AbstractHttpApiCommand {
         for (JsonNode member :
                 node.get("/api/v1/members", Map.of("state", "live")).path("members")) {
             String name = member.path("id").path("node_id").asText();
-            MemberSecrets holder = MemberSecrets.of(name, announcement(node, name));
+            MemberSecrets holder = MemberSecrets.of(name, MemberSecretsAnnouncement.fetch(node, name));
             holders.add(holder);
             if (unverified.contains(name) || member.path("max_version").asText().equals("0")) {
                 unknown.add(holder);
@@ -53,15 +53,6 @@ public final class SecretStatusCommand extends AbstractHttpApiCommand {
             streams.print(table(holders, unknown) + (steps.isEmpty() ? "" : "\n" + next(steps)));
         }
         return DONE;
-    }
-
-    private static String announcement(NodeHttpClient node, String nodeId) {
-        Map<String, String> query = Map.of("node_id", nodeId, "prefix", ReservedKeys.SECRETS, "reserved", "true");
-        return node.get("/api/v1/keys", query)
-                .path("keys")
-                .path(0)
-                .path("value")
-                .asText();
     }
 
     private static String table(List<MemberSecrets> holders, List<MemberSecrets> unknown) {
