@@ -19,6 +19,8 @@ import io.gossip.transport.store.NotStoredException;
 import io.gossip.transport.store.StoreHealth;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -29,6 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -213,7 +216,8 @@ class PersistentNodeTest {
         Transport throwing = (vertx, address) -> {
             throw new IllegalStateException("no transport");
         };
-        assertThat(Waiting.failure(start(options(), InstantSource.fixed(NOW), Map.of(), throwing)))
+        assertThat(Waiting.failure(
+                        start(options().setPlain(PlainDatagrams.SEND), InstantSource.fixed(NOW), Map.of(), throwing)))
                 .hasMessage("no transport");
         assertThat(store.isOpen()).isFalse();
     }
@@ -270,6 +274,32 @@ class PersistentNodeTest {
 
         List<KeyMutation> keys = Waiting.result(second.withState(state -> state.keys(second.self(), "")));
         assertThat(keys).extracting(KeyMutation::key).containsExactly(ReservedKeys.CAN, ReservedKeys.PROTOCOL, "small");
+    }
+
+    @Test
+    void aNewSecretFailsTheStartInsteadOfDroppingTheLargestKey(@TempDir Path directory) throws IOException {
+        GossipNode first = Waiting.result(start(options().setMaxDatagramBytes(1_232), NOW, Map.of()));
+        int length = 1_232;
+        while (!isWritten(first, "x".repeat(length))) {
+            length--;
+        }
+        Waiting.result(first.close());
+        Path secret = Files.writeString(directory.resolve("secrets"), "s".repeat(32) + "\n");
+        GossipNodeOptions withSecret =
+                options().setSecretFile(secret.toString()).setPlain(PlainDatagrams.SEND);
+
+        assertThat(Waiting.failure(start(withSecret.setMaxDatagramBytes(1_232), NOW, Map.of())))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("maxDatagramBytes must be raised by 47 to 1279");
+
+        GossipNode second = Waiting.result(start(withSecret.setMaxDatagramBytes(1_279), NOW, Map.of()));
+        Optional<String> value = Waiting.result(second.withState(state -> state.get("large")));
+        assertThat(value).contains("x".repeat(length));
+    }
+
+    private static boolean isWritten(GossipNode node, String value) {
+        return Waiting.result(
+                node.withState(state -> state.set("large", value)).map(true).otherwise(false));
     }
 
     @ParameterizedTest
