@@ -72,7 +72,8 @@ class ConfirmationOrderTest {
     private void joinReader(GossipNode writer, GossipNodeOptions options) {
         Transport recording = (vertx, address) ->
                 network.transport().open(vertx, address).map(socket -> new ConfirmationRecorder(socket, writer.self()));
-        GossipNode reader = Waiting.result(GossipNode.start(fixture.vertx, options, Map.of(), recording));
+        GossipNode reader = Waiting.result(
+                GossipNode.start(fixture.vertx, options.setPlain(PlainDatagrams.SEND), Map.of(), recording));
         reader.changeHandler(events -> events.forEach(event -> {
             if (event instanceof ClusterEvent.KeysChanged keys
                     && keys.identity().equals(writer.self())) {

@@ -66,6 +66,33 @@ class NodeAddressSelectorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            # seeds                   | listen address | refused at
+            10.1.0.8:7280             |                | 10.1.0.7
+            members:7280              |                | 10.1.0.7
+            unknown:7280              |                | 192.168.0.7
+            me:7280 me:7281           |                | 10.1.0.7
+            [fd00::8]:7280            |                | fd00::7
+                                      | me:7280        | 10.1.0.7
+                                      | local:7280     |
+            127.0.0.1:7280 local:7280 |                |
+            [::1]:7280                |                |
+            """)
+    void needsASecretWhereSeedsOrNamesLeadBeyondTheLoopback(
+            @Nullable String seeds, @Nullable String listen, @Nullable String refused) {
+        GossipNodeOptions options = seeded(seeds).setPlain(null);
+        Future<GossipNode> started = start(listen == null ? options : options.setListenAddress(listen), MANAGER);
+
+        if (refused == null) {
+            assertThat(Waiting.result(started).options().getSecretFile()).isNull();
+        } else {
+            assertThat(Waiting.failure(started))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("at " + refused + ", without a secret");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             # seeds                       | cluster host | chosen
                                           |              | 127.0.0.1:10000
                                           | 10.1.0.7     | 127.0.0.1:10000
@@ -399,6 +426,7 @@ class NodeAddressSelectorTest {
     private static GossipNodeOptions seeded(@Nullable String seeds) {
         return new GossipNodeOptions()
                 .setLifeLine(false)
+                .setPlain(PlainDatagrams.SEND)
                 .setSeedNodes(seeds == null ? List.of() : List.of(seeds.split(" ", -1)));
     }
 

@@ -99,9 +99,9 @@ class ReconfigureTest {
     }
 
     @Test
-    void rejectsPlaintextPolicyWithoutSecretFile() {
+    void rejectsAPolicyThatEncryptsWithoutSecretFile() {
         GossipNode node = fixture.start("n");
-        for (PlainDatagrams plain : PlainDatagrams.values()) {
+        for (PlainDatagrams plain : List.of(PlainDatagrams.REFUSE, PlainDatagrams.ACCEPT)) {
             assertThat(Waiting.failure(node.reconfigure(node.options().setPlain(plain))))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("plain needs a secretFile");

@@ -2,6 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.internal.startup.SecretRule;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A transport that records outgoing datagrams. */
-final class RecordingTransport implements Transport {
+final class RecordingTransport implements SecretRule.OwnTransport {
     private static final int MAX_RECORDED = 20_000;
 
     private final Transport delegate;
@@ -39,6 +40,11 @@ final class RecordingTransport implements Transport {
     void forget() {
         recorded.clear();
         counter.set(0);
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return SecretRule.isInMemory(delegate);
     }
 
     @Override

@@ -32,8 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class SecretRule {
-    /** The commands that create a secret, and give it to a member. */
-    public static final String COMMANDS =
+    private static final String COMMANDS =
             "Run '(umask 077; gossip secret new > secrets)' once, copy the file to every member, and run"
                     + " 'export GOSSIP_SECRET_FILE=secrets' there, or set secret-file";
 
@@ -45,7 +44,7 @@ public final class SecretRule {
     private final Vertx vertx;
     private final OptionTable table;
 
-    /** One of the member's servers that other machines can reach; null while there is none. */
+    /** One of the member's servers that other machines can reach; null while there is none. Further ones need no check. */
     private volatile @Nullable String exposed;
 
     /** Creates the rule for one run of a member, whose options have the given table. */
@@ -79,7 +78,7 @@ public final class SecretRule {
      * @return fails with {@link IllegalArgumentException} if the server must not listen
      */
     public Future<Void> admit(GossipNodeOptions options, String server, String host) {
-        if (Environment.of(vertx).isSimulated()) {
+        if (exposed != null || Environment.of(vertx).isSimulated()) {
             return Future.succeededFuture();
         }
         return UnsharedAddress.resolve(vertx, host).compose(ip -> {
@@ -119,10 +118,11 @@ public final class SecretRule {
                 })
                 .compose(overridden -> overridden.isEmpty()
                         ? Future.succeededFuture()
-                        : Future.failedFuture(new IllegalArgumentException(where + " with options from code or JSON that "
-                                + overridden.get() + ". Start from GossipNodeOptions.ofProcess() or"
-                                + " GossipOptions.ofProcess(), and override neither secret-file nor plain, or change the"
-                                + " settings of the process")));
+                        : Future.failedFuture(
+                                new IllegalArgumentException(where + " with options from code or JSON that "
+                                        + overridden.get() + ". Start from GossipNodeOptions.ofProcess() or"
+                                        + " GossipOptions.ofProcess(), and override neither secret-file nor plain, or change the"
+                                        + " settings of the process")));
     }
 
     /** {@return how the options fall short of the settings, as the predicate of a sentence} Blocks. */
@@ -135,8 +135,8 @@ public final class SecretRule {
         RawSetting source = plain != null ? plain : secret;
         PlainDatagrams weakest = plain == null || !plain.errors().isEmpty()
                 ? PlainDatagrams.REFUSE
-                : new GossipNodeOptions(RawSetting.jsonOf(
-                                List.of(plain), plain.key().table()))
+                : new GossipNodeOptions(
+                                RawSetting.jsonOf(List.of(plain), plain.key().table()))
                         .getPlain();
         return source != null && isWeaker(options.getPlain(), weakest)
                 ? Optional.of("set plain=" + options.getPlain().word() + ", and so weaken " + name(source))

@@ -30,7 +30,7 @@ public record HttpExposure(HostPort address, boolean isExposed) {
 
     /** {@return the exposure of a server in a Vert.x instance} No real machine can reach a simulated one. */
     public static HttpExposure of(Vertx vertx, HostPort address) {
-        return !Environment.of(vertx).isSimulated() ? of(address) : new HttpExposure(address, false);
+        return Environment.of(vertx).isSimulated() ? new HttpExposure(address, false) : of(address);
     }
 
     /**
