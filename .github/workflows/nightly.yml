@@ -131,6 +131,7 @@ jobs:
 
       - uses: actions/checkout@v5
         with:
+          fetch-depth: 0 # The upgrade tests take the last release from its commit.
           persist-credentials: false
 
       - uses: actions/setup-java@v5
