@@ -174,7 +174,12 @@ class ConsistentDataIT {
         ConsistentData first;
         try (DatagramSocket silent = new DatagramSocket(FreePorts.next(), InetAddress.getLoopbackAddress())) {
             String seed = "127.0.0.1:" + silent.getLocalPort();
-            first = join(options().addSeedNode(seed).setExpectedMembers(3));
+            // Otherwise the operation would wait for the bootstrap.
+            first = join(options()
+                    .addSeedNode(seed)
+                    .setExpectedMembers(3)
+                    .setBootstrapWait(Duration.ZERO)
+                    .setOperationTimeout(Duration.ZERO));
             join(options().addSeedNode(seed).setExpectedMembers(3));
 
             assertThatThrownBy(() -> await(first.counter("c").get())).hasMessageContaining("not bootstrapped");

@@ -23,6 +23,7 @@ import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.ClusteredSessionStore;
 import io.vertx.ext.web.sstore.SessionStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -222,8 +223,8 @@ class MapReplicationRuntimeIT {
 
     /** What the writer reports meanwhile depends on its own stalls, so the explorer's {@code MapTimingTest} checks that. */
     @Test
-    void aWriteFailsOnlyWhileTheOtherMemberIsFrozen() {
-        Member writer = start(options());
+    void aWriteThatMayNotWaitFailsOnlyWhileTheOtherMemberIsFrozen() {
+        Member writer = start(options().setOperationTimeout(Duration.ZERO));
         Member frozen = start(options());
         AsyncMap<String, Object> map = writer.map();
         CompletableFuture<Void> thaw = frozen.freeze();
