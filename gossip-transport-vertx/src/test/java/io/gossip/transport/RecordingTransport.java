@@ -2,7 +2,7 @@
 package io.gossip.transport;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.internal.startup.SecretRule;
+import io.gossip.transport.internal.startup.MaybeInMemory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A transport that records outgoing datagrams. */
-final class RecordingTransport implements SecretRule.OwnTransport {
+final class RecordingTransport implements Transport, MaybeInMemory {
     private static final int MAX_RECORDED = 20_000;
 
     private final Transport delegate;
@@ -44,7 +44,7 @@ final class RecordingTransport implements SecretRule.OwnTransport {
 
     @Override
     public boolean isInMemory() {
-        return SecretRule.isInMemory(delegate);
+        return MaybeInMemory.test(delegate);
     }
 
     @Override

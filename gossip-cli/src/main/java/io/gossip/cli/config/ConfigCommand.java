@@ -7,8 +7,8 @@ import io.gossip.cli.console.TextTable;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.startup.ClusterIdCheck;
-import io.gossip.transport.internal.startup.SecretRule;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,30 +128,33 @@ public final class ConfigCommand implements Callable<Integer> {
         config.configuration().warnings().forEach(streams::printError);
         ClusterIdCheck.warning(config.member().gossip().getNode().getClusterId())
                 .ifPresent(streams::printError);
-        unprotected(config).ifPresent(address -> streams.printError(noSecret(address, "may")));
+        missingSecret(config, false).ifPresent(streams::printError);
     }
 
-    /** {@return the gossip address, or else the seed, that takes a member without a secret beyond the loopback} */
-    private static Optional<HostPort> unprotected(ValidatedNodeConfig config) {
+    /**
+     * Returns the error of a member whose gossip address, or else a seed, takes it beyond the loopback without a secret.
+     *
+     * @param mustBeCertain whether to ignore host names, which may resolve to the loopback
+     */
+    private static Optional<String> missingSecret(ValidatedNodeConfig config, boolean mustBeCertain) {
         GossipNodeOptions node = config.member().gossip().getNode();
         boolean followsSeeds = node.getListenAddress().equals(GossipNodeOptions.DEFAULT_LISTEN_ADDRESS);
         return (followsSeeds ? node.getSeedNodes().stream() : Stream.of(node.getListenAddress()))
                 .map(address -> HostPort.parse("address", address))
-                .filter(address -> !SecretRule.isDecided(node) && !HttpAddressAdvertiser.isLoopback(address.host()))
-                .findFirst();
-    }
-
-    private static String noSecret(HostPort address, String verb) {
-        return SecretRule.noSecret(
-                "With " + address + ", the member " + verb + " refuse to start: it would listen beyond the loopback");
+                .filter(address -> !HttpAddressAdvertiser.isLoopback(address.host()))
+                .filter(address -> !mustBeCertain || address.literal().isPresent())
+                .findFirst()
+                .flatMap(address -> NodeInternals.missingSecret(
+                        node,
+                        "With " + address + ", the member " + (mustBeCertain ? "will" : "may")
+                                + " refuse to start: it would listen beyond the loopback"));
     }
 
     private void printEffective(ConfigSources sources) {
         ValidatedNodeConfig loaded = ValidatedNodeConfig.of(sources.read());
-        // A name gets only a warning, because it may resolve to the loopback. So does --check, because variables may
-        // add the secret.
-        unprotected(loaded).filter(address -> address.literal().isPresent()).ifPresent(address -> {
-            throw new ConfigException(List.of(noSecret(address, "will")));
+        // With --check, this is only a warning, because variables may add the secret to a file.
+        missingSecret(loaded, true).ifPresent(error -> {
+            throw new ConfigException(List.of(error));
         });
         sources.warnings(System.getProperties()).forEach(streams::printError);
         printWarnings(loaded);

@@ -5,7 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.startup.SecretRule;
+import io.gossip.transport.internal.startup.MaybeInMemory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -18,7 +18,7 @@ import java.util.List;
  * keys only in response to a datagram, or to members that it has heard from, so until then no other member learns its
  * keys.
  */
-public final class GossipStartupGateTransport implements SecretRule.OwnTransport {
+public final class GossipStartupGateTransport implements Transport, MaybeInMemory {
     /** The buffer's capacity. Further datagrams are dropped, and gossip repeats them. */
     private static final int MAX_HELD = 16;
 
@@ -56,7 +56,7 @@ public final class GossipStartupGateTransport implements SecretRule.OwnTransport
 
     @Override
     public boolean isInMemory() {
-        return SecretRule.isInMemory(transport);
+        return MaybeInMemory.test(transport);
     }
 
     private static final class GatedSocket extends GossipSocket.Forwarding {

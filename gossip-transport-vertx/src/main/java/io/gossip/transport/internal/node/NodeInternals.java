@@ -15,7 +15,6 @@ import io.gossip.transport.internal.persistence.DirectoryStore;
 import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.startup.NodeStartupInfo;
-import io.gossip.transport.internal.startup.SecretRule;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -42,6 +41,8 @@ public abstract class NodeInternals {
     /** The entry points that {@link GossipNode} registers. */
     public interface Provider {
         NodeInternals of(GossipNode node);
+
+        Optional<String> missingSecret(GossipNodeOptions options, String where);
 
         boolean setsInitialInterval(GossipNodeOptions options);
 
@@ -79,6 +80,11 @@ public abstract class NodeInternals {
         return initializedProvider().startEmbedded(vertx, options, addressHints);
     }
 
+    /** Returns the error with which these options would fail beyond the loopback, if they would. {@code where} begins it. */
+    public static Optional<String> missingSecret(GossipNodeOptions options, String where) {
+        return initializedProvider().missingSecret(options, where);
+    }
+
     /** Returns whether the initial interval was set explicitly, even if to its default. */
     public static boolean setsInitialInterval(GossipNodeOptions options) {
         return initializedProvider().setsInitialInterval(options);
@@ -106,7 +112,7 @@ public abstract class NodeInternals {
     /** Returns the facts with which the node started. */
     public abstract NodeStartupInfo startup();
 
-    /** Checks whether a further server of the member may listen at a host, as {@link SecretRule#admit} does. */
+    /** Checks whether a further server of the member may listen at a host, which beyond the loopback needs a secret. */
     public abstract Future<Void> admit(String server, String host);
 
     /** Returns the store of the node's data directory, if it has one. */

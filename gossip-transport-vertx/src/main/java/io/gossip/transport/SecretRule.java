@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.transport.internal.startup;
+package io.gossip.transport;
 
 import io.gossip.config.internal.option.OptionTable;
 import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
-import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.PlainDatagrams;
-import io.gossip.transport.Transport;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
+import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
+import io.gossip.transport.internal.startup.IgnoredSettings;
 import io.gossip.transport.internal.vertx.UnsharedAddress;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,15 +30,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads:</b> thread-safe.
  */
-public final class SecretRule {
+final class SecretRule {
     private static final String COMMANDS =
             "Run '(umask 077; gossip secret new > secrets)' once, copy the file to every member, and run"
                     + " 'export GOSSIP_SECRET_FILE=secrets' there, or set secret-file";
-
-    /** A transport of this library that may stay within the process. Any other one is taken to use the network. */
-    public interface OwnTransport extends Transport {
-        boolean isInMemory();
-    }
 
     private final Vertx vertx;
     private final OptionTable table;
@@ -48,26 +42,18 @@ public final class SecretRule {
     private volatile @Nullable String exposed;
 
     /** Creates the rule for one run of a member, whose options have the given table. */
-    public SecretRule(Vertx vertx, OptionTable table) {
+    SecretRule(Vertx vertx, OptionTable table) {
         this.vertx = vertx;
         this.table = table;
     }
 
-    /** {@return whether the addresses of a transport are made up} */
-    public static boolean isInMemory(Transport transport) {
-        return transport instanceof OwnTransport own && own.isInMemory();
-    }
-
-    /** {@return whether the options have a secret, or ask for an open cluster} */
-    public static boolean isDecided(GossipNodeOptions options) {
-        return options.getSecretFile() != null || options.getPlain() == PlainDatagrams.SEND;
-    }
-
-    /** {@return the error for a member that has no secret} {@code where} says which of its servers would be open. */
-    public static String noSecret(String where) {
-        return where + " without a secret, so anyone could join. " + COMMANDS
-                + ". For an open cluster, as Rust members need, or to join one that runs, set plain=send"
-                + " (GOSSIP_PLAIN=send)";
+    /** {@return the error if the options neither have a secret nor ask for an open cluster} {@code where} says which server would be open. */
+    static Optional<String> missingSecret(GossipNodeOptions options, String where) {
+        return options.getSecretFile() != null || options.getPlain() == PlainDatagrams.SEND
+                ? Optional.empty()
+                : Optional.of(where + " without a secret, so anyone could join. " + COMMANDS
+                        + ". For an open cluster, as Rust members need, or to join one that runs, set plain=send"
+                        + " (GOSSIP_PLAIN=send)");
     }
 
     /**
@@ -77,7 +63,7 @@ public final class SecretRule {
      * @param host its host, which is resolved as Vert.x does for a server
      * @return fails with {@link IllegalArgumentException} if the server must not listen
      */
-    public Future<Void> admit(GossipNodeOptions options, String server, String host) {
+    Future<Void> admit(GossipNodeOptions options, String server, String host) {
         if (exposed != null || Environment.of(vertx).isSimulated()) {
             return Future.succeededFuture();
         }
@@ -87,9 +73,9 @@ public final class SecretRule {
             }
             String where = server + " would listen beyond the loopback, at " + ErrorTextSanitizer.oneLine(host) + ",";
             return requireProcessSettings(options, where).map(kept -> {
-                if (!isDecided(options)) {
-                    throw new IllegalArgumentException(noSecret(where));
-                }
+                missingSecret(options, where).ifPresent(error -> {
+                    throw new IllegalArgumentException(error);
+                });
                 exposed = where;
                 return kept;
             });
@@ -97,7 +83,7 @@ public final class SecretRule {
     }
 
     /** Checks new options of a running member, of which only {@code plain} can open it. Completes at once unless that is weakened. */
-    public Future<Void> admitChange(GossipNodeOptions current, GossipNodeOptions wanted) {
+    Future<Void> admitChange(GossipNodeOptions current, GossipNodeOptions wanted) {
         String where = exposed;
         return where == null || wanted.getSecretFile() == null || !isWeaker(wanted.getPlain(), current.getPlain())
                 ? Future.succeededFuture()
@@ -111,9 +97,8 @@ public final class SecretRule {
         }
         return Workers.IO
                 .call(vertx, () -> {
-                    List<RawSetting> settings = new EmbeddedNodeConfigReader(table)
-                            .find(process.properties(), process.variables())
-                            .settings();
+                    List<RawSetting> settings =
+                            new EmbeddedNodeConfigReader(table).unchecked(process.properties(), process.variables());
                     return overridden(settings, options);
                 })
                 .compose(overridden -> overridden.isEmpty()
