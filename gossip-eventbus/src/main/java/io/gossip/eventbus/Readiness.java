@@ -2,8 +2,8 @@
 package io.gossip.eventbus;
 
 /**
- * The result of a node's readiness check. A node becomes ready when a peer has responded, when it has no other seed
- * nodes, or when its {@linkplain GossipOptions#setReadyTimeoutMillis ready timeout} expires. It is not ready while one of
+ * The result of a node's readiness check. A node becomes ready when a peer has responded, when its seed nodes
+ * resolve only to itself, or when its {@linkplain GossipOptions#setReadyTimeoutMillis ready timeout} expires. It is not ready while one of
  * its {@linkplain GossipService#problems problems} is down. After a peer's first response, it waits up to 1 s more, until the members
  * that the peer named are live and have their keys.
  *

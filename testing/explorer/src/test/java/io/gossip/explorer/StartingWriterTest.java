@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
+import static io.gossip.explorer.OfferCluster.discovery;
 import static io.gossip.explorer.OfferCluster.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +43,7 @@ class StartingWriterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSingleReplicaWhoseSeedNameResolvesToItselfSucceedsAndWarnsOnce(boolean hasManager) {
+    void aSingleReplicaWhoseSeedNameResolvesToItselfSucceedsAndSaysSoOnce(boolean hasManager) {
         OfferCluster.run(cluster -> {
             Host host = cluster.host();
             GossipOptions options = seededByName(cluster, host);
@@ -53,6 +54,29 @@ class StartingWriterTest {
             assertThat(unconfirmed(cluster, member, 5_000)).isEmpty();
             assertThat(put(cluster, member)).startsWith("201").contains("\"unconfirmed\":[]");
             assertThat(cluster.log()).containsOnlyOnce("the seed nodes resolve only to this member");
+        });
+    }
+
+    @Test
+    void aSingleReplicaBecomesReadyAndStaysSoWhenItsSeedNameChanges() {
+        OfferCluster.run(cluster -> {
+            Host host = cluster.host();
+            Member member = cluster.start(host.startVertx(), seededByName(cluster, host));
+            assertThat(isReady(cluster, member)).isFalse();
+
+            cluster.sleep(8_000);
+            assertThat(isReady(cluster, member)).isTrue();
+            assertThat(discovery(member).isComplete()).isTrue();
+            assertThat(cluster.millisUntil(member.call(vertx -> write(member, 5_000))))
+                    .isZero();
+
+            Host starting = cluster.host();
+            cluster.simulation.nameServer().put(NAME, () -> List.of(host, starting));
+            cluster.sleep(60_000);
+            assertThat(isReady(cluster, member)).isTrue();
+            cluster.simulation.nameServer().fail(NAME);
+            cluster.sleep(60_000);
+            assertThat(isReady(cluster, member)).isTrue();
         });
     }
 
@@ -104,7 +128,7 @@ class StartingWriterTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMemberThatMayHaveUnseenPeersGets503(Doubt doubt) {
+    void aMemberThatMayHaveUnseenPeersGets503AndIsNeverReady(Doubt doubt) {
         OfferCluster.run(cluster -> {
             Host other = cluster.add().host();
             Host host = cluster.host();
@@ -129,6 +153,10 @@ class StartingWriterTest {
                             ReplyException.class,
                             failure -> assertThat(failure.failureCode()).isEqualTo(503));
             assertThat(put(cluster, member)).startsWith("503").contains("has not joined the cluster");
+            if (doubt != Doubt.PENDING_LOOKUP) { // which ends with an answer
+                cluster.sleep(600_000);
+            }
+            assertThat(isReady(cluster, member)).isFalse();
         });
     }
 
@@ -193,6 +221,12 @@ class StartingWriterTest {
 
     private static List<String> unconfirmed(OfferCluster cluster, Member member, long timeoutMillis) {
         return cluster.call(member, vertx -> write(member, timeoutMillis));
+    }
+
+    private static boolean isReady(OfferCluster cluster, Member member) {
+        return cluster.call(member, vertx -> service(member).status())
+                .readiness()
+                .ready();
     }
 
     private static boolean hasWrite(OfferCluster cluster, Member reader) {

@@ -59,7 +59,7 @@ public final class FirstView {
         check();
     }
 
-    public void roundEnded() {
+    void roundEnded() {
         if (roundsWithPeers < 2 && !NodeInternals.of(node).members().isAlone()) {
             roundsWithPeers++;
         }

@@ -19,29 +19,30 @@ import java.util.stream.Collectors;
  * Decides whether a node is ready to receive traffic: when {@link Health} allows it, and the wait for a first peer and
  * its {@link FirstView} is over.
  *
- * <p>A seed that is the node's own IP address does not make it wait for a peer. A host name does, even if it resolves
- * only to this node: a name usually stands for several members, and after a full restart DNS may list only this node
- * for a while.
+ * <p>A seed that is the node's own IP address does not make it wait for a peer. A host name does, until
+ * {@link ReconfigurableMember#roundEnded} finds that it stands only for this node.
  */
 public final class ReadinessCheck {
     private final List<String> otherSeedNodes;
+    private final boolean runsAlone;
     private final long timeoutMillis;
     private final long startNanos;
 
-    /**
-     * Creates the check for a node.
-     *
-     * @param otherSeedNodes the seeds at which a peer is expected; empty if the node need not wait
-     * @param timeoutMillis the maximum time to wait for a peer, or 0 for no limit
-     * @param startNanos the time at which the node started, on the monotonic clock
-     */
-    public ReadinessCheck(List<String> otherSeedNodes, long timeoutMillis, long startNanos) {
+    private ReadinessCheck(List<String> otherSeedNodes, boolean runsAlone, long timeoutMillis, long startNanos) {
         this.otherSeedNodes = List.copyOf(otherSeedNodes);
+        this.runsAlone = runsAlone;
         this.timeoutMillis = timeoutMillis;
         this.startNanos = startNanos;
     }
 
-    public static ReadinessCheck of(GossipNode node, long timeoutMillis, long startNanos) {
+    /**
+     * Creates the check for a node.
+     *
+     * @param runsAlone whether the seeds have shown that there is no peer to wait for
+     * @param timeoutMillis the maximum time to wait for a peer, or 0 for no limit
+     * @param startNanos the time at which the node started, on the monotonic clock
+     */
+    static ReadinessCheck of(GossipNode node, boolean runsAlone, long timeoutMillis, long startNanos) {
         Set<GossipAddress> own = new HashSet<>(List.of(node.self().gossipAddress(), node.listenAddress()));
         List<String> others = node.options().getSeedNodes().stream()
                 .filter(seed -> HostPort.parse("seedNodes", seed)
@@ -52,7 +53,7 @@ public final class ReadinessCheck {
         if (node.options().getSeedSource() != null) {
             others.add("the addresses from the seed source");
         }
-        return new ReadinessCheck(others, timeoutMillis, startNanos);
+        return new ReadinessCheck(others, runsAlone, timeoutMillis, startNanos);
     }
 
     /** {@return the readiness, whose reason lists the problems} */
@@ -73,6 +74,7 @@ public final class ReadinessCheck {
     /** {@return whether the node can be ready without a peer, because it needs none or its wait has timed out} */
     boolean isReadyAlone(long nowNanos) {
         return otherSeedNodes.isEmpty()
+                || runsAlone
                 || (timeoutMillis > 0 && nowNanos - startNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     }
 
@@ -84,6 +86,9 @@ public final class ReadinessCheck {
         }
         if (otherSeedNodes.isEmpty()) {
             return ready("no other seed node is configured");
+        }
+        if (runsAlone) {
+            return ready("the seed nodes resolved only to this member");
         }
         if (isReadyAlone(nowNanos)) {
             // 0 means no limit, so 1 ms is the way to ask for no wait. The admin server does that.
