@@ -7,7 +7,7 @@ def containers: .[] | select(.kind == "StatefulSet") | .spec.template.spec.conta
 def protocol: .protocol // "TCP";
 def option($name): .args[] | select(startswith("--\($name)=")) | capture("(?<port>[0-9]+)$").port | tonumber;
 
-# The ports on which a container listens for other members.
+# The ports on which a container listens for other members. The manifests of 0.9.0 say "life-line-port".
 def member_ports:
   {port: option("gossip-addr"), protocol: "UDP"},
   {port: (option("life-line-port"), option("peer-port")), protocol: "TCP"};
@@ -24,8 +24,6 @@ def declared_ports:
 .items as $live
 | ($live | containers) as $current
 | ($live[] | select(.kind == "NetworkPolicy").spec) as $policy
-# Release 0.1.0 has no peer port, so its policy allows none. Newer members then rely on the failure detector alone.
-| ([$current | member_ports.protocol]) as $protocols
 | (
     select(($live | declared_ports) != ($wanted | declared_ports))
     | "the ports \($live | declared_ports) differ from the manifest's \($wanted | declared_ports)"
@@ -38,7 +36,7 @@ def declared_ports:
   ), (
     ($current, ($previous[0].items | containers)) as $container
     | (
-        ($container | member_ports | select(.protocol | IN($protocols[]))) as $port
+        ($container | member_ports) as $port
         | ("ingress", "egress") as $direction
         | select(any($policy[$direction][0].ports[] | select(protocol == $port.protocol).port | resolve($container; $port.protocol);
             . == $port.port) | not)

@@ -146,8 +146,11 @@ jobs:
           testing/platforms/outside example "$RUNNER_TEMP/outside" launcher
           docker build -f deploy/shop/Dockerfile -t registry.example/shop:1 -t registry.example/shop:2 "$RUNNER_TEMP/outside/launcher"
           docker build -t "registry.example/gossip:$version" .
+          read -r release commit < <(.ci/lib/baseline --list | tail -n 1)
+          git fetch --depth 1 origin "$commit"
+          git archive "$commit" | docker build -t "registry.example/gossip:$release" -
           kind create cluster --kubeconfig "$RUNNER_TEMP/kubeconfig" --wait 5m
-          for image in shop:1 shop:2 "gossip:$version"; do kind load docker-image "registry.example/$image"; done
+          for image in shop:1 shop:2 "gossip:$version" "gossip:$release"; do kind load docker-image "registry.example/$image"; done
 
       - name: Test
         run: SHOP_JAR="$RUNNER_TEMP/outside/launcher/target/shop.jar" testing/deployment/kubernetes --kubeconfig "$RUNNER_TEMP/kubeconfig"

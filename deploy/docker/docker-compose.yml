@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Starts a cluster of five members:   docker compose -f deploy/docker/docker-compose.yml up --build --wait
-# Their HTTP APIs are on ports 8081 to 8085, for example http://127.0.0.1:8081/members. On "down", the members leave gracefully.
+# Their HTTP APIs are on ports 8081 to 8085, and need a token: see docs/operations/installation.md. On "down", the members leave gracefully.
 name: gossip
 
 x-environment: &environment
@@ -10,7 +10,9 @@ x-environment: &environment
   GOSSIP_GOSSIP_ADDR: 0.0.0.0:7280
   GOSSIP_CLUSTER_ID: compose
   GOSSIP_SEED: gossip-1:7280,gossip-2:7280
-  GOSSIP_READY_TIMEOUT: 20s
+  GOSSIP_SECRET_FILE: /run/secrets/gossip/secrets
+  GOSSIP_READ_TOKEN_FILE: /run/secrets/gossip/read-token
+  GOSSIP_WRITE_TOKEN_FILE: /run/secrets/gossip/write-token
   GOSSIP_ALLOWED_HOST: localhost,gossip-1,gossip-2,gossip-3,gossip-4,gossip-5
 
 x-member: &member
@@ -18,6 +20,11 @@ x-member: &member
   build:
     context: ../..
   command: [node]
+  depends_on:
+    credentials:
+      condition: service_completed_successfully
+  volumes:
+    - credentials:/run/secrets/gossip:ro
   healthcheck:
     test: [CMD, /opt/gossip/healthcheck, /health/ready]
     interval: 2s
@@ -35,7 +42,32 @@ x-member: &member
   stop_grace_period: 25s
   restart: on-failure
 
+volumes:
+  credentials:
+
 services:
+  # Generates the secret and the tokens at the first start, and exits. They are kept until "down --volumes".
+  credentials:
+    build:
+      context: ../..
+    entrypoint: [bash, -euo, pipefail, -c]
+    command:
+      - |
+        umask 077
+        for file in secrets read-token write-token; do
+          [[ -s $$file ]] || head -c 36 /dev/urandom | base64 >$$file
+        done
+    # A new volume gets the owner of this directory of the image, who is the members' user.
+    working_dir: /var/lib/gossip
+    volumes:
+      - credentials:/var/lib/gossip
+    healthcheck:
+      disable: true
+    network_mode: none
+    read_only: true
+    cap_drop: [ALL]
+    security_opt:
+      - no-new-privileges:true
   gossip-1:
     <<: *member
     environment:

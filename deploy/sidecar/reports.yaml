@@ -30,7 +30,6 @@ spec:
           restartPolicy: Always  # a native sidecar starts before the server, and stops after it
           args:
             - node
-            - --defaults=0.7
             - --cluster-id=shop
             - --node-id=$(POD_NAME)
             - --seed=gossip-seeds:7280

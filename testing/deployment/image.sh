@@ -23,9 +23,13 @@ build_shop_image() {
   build_with shop --from localhost/maven -f "$WORK/source/deploy/shop/Dockerfile" "$WORK/source/examples/launcher"
 }
 
-has_state() { [[ $(curl -fs -m 30 "$(address_of a):8080/api/v1/members/$1") == *"\"state\":\"$2\""* ]]; } # MEMBER STATE
+has_state() { # MEMBER STATE
+  [[ $(curl -fs -m 30 -H "Authorization: Bearer $(<"$WORK/credentials/token")" "$(address_of a):8080/api/v1/members/$1") == *"\"state\":\"$2\""* ]]
+}
 
-start_member() { start_container "$1" members -e GOSSIP_NODE_ID="$1" -e GOSSIP_LISTEN_ADDR=0.0.0.0:8080 "${@:2}" gossip; } # NAME OPTION...
+start_member() { # NAME OPTION...
+  start_container "$1" members -e GOSSIP_NODE_ID="$1" -e GOSSIP_LISTEN_ADDR=0.0.0.0:8080 -e GOSSIP_READ_TOKEN_FILE=/credentials/token "${@:2}" gossip
+}
 
 test_members() {
   local name
@@ -46,7 +50,7 @@ test_members() {
 test_commands() {
   local output runs=0
   echo "a command beside the member works, or refuses to start when memory is short"
-  while output=$(podman exec a gossip keys --url http://127.0.0.1:8080 2>&1); do
+  while output=$(podman exec a gossip keys --url http://127.0.0.1:8080 --token-file /credentials/token 2>&1); do
     ((++runs < 20)) || fail "the container's memory is not limited"
     podman exec a sh -c 'head -c 12M /dev/zero >>/tmp/ballast'
   done

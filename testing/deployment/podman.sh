@@ -69,6 +69,8 @@ events_logger="file"
 pull_policy="never"
 END
   podman network create test >/dev/null
+  install -d -o 10001 "$WORK/credentials"
+  for path in secrets token; do head -c 36 /dev/urandom | base64 | install -m 600 -o 10001 /dev/stdin "$WORK/credentials/$path"; done
   podman --version
 }
 
@@ -87,10 +89,11 @@ import_base_images() {
   rm -r "$stage" "$WORK/base.tar"
 }
 
-# The container has the restrictions and the memory of the manifests, and the name of its cluster resolves to it.
+# The container has the restrictions, the memory and a secret as in the manifests, and the name of its cluster resolves to it.
 start_container() { # NAME CLUSTER ARGUMENT...
   podman run -d --pull=never --cgroups=no-conmon --cgroup-parent="$(cgroup)" --log-opt "path=$WORK/$1.log" \
     --read-only --read-only-tmpfs=false --tmpfs /tmp:exec --cap-drop=ALL --security-opt=no-new-privileges --memory=256m --memory-swap=256m \
+    -v "$WORK/credentials:/credentials:ro" -e GOSSIP_SECRET_FILE=/credentials/secrets \
     --name "$1" --network test --network-alias "$2" -e GOSSIP_CLUSTER_ID="$2" -e GOSSIP_SEED="$2:7280" "${@:3}" >/dev/null
 }
 

@@ -84,7 +84,7 @@ settle() {
 }
 
 start_visitors() { # SERVICE PORT PATH [TOKEN]
-  jq -n --arg image "$REGISTRY/shop:1" --rawfile script "$ROOT/testing/deployment/visitors" '{apiVersion: "v1", kind: "Pod", metadata: {name: "visitors"},
+  jq -n --arg image "$REGISTRY/gossip:$VERSION" --rawfile script "$ROOT/testing/deployment/visitors" '{apiVersion: "v1", kind: "Pod", metadata: {name: "visitors"},
     spec: {automountServiceAccountToken: false, containers: [{
       name: "visitors", image: $image, command: (["bash", "-c", $script, "visitors"] + $ARGS.positional), resources: {requests: {cpu: "100m"}},
       securityContext: {runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {drop: ["ALL"]}, seccompProfile: {type: "RuntimeDefault"}}

@@ -21,7 +21,6 @@ def caller:
           | .readinessProbe.httpGet.port = 8080
           | .volumeMounts += [{name: "secrets", mountPath: "/run/secrets/gossip"}]
           | .env = [
-              {name: "GOSSIP_DEFAULTS", value: "0.7"},
               {name: "GOSSIP_CLUSTER_ID", value: "shop"},
               {name: "GOSSIP_SEED", value: "gossip-seeds:7280"},
               {name: "GOSSIP_SECRET_FILE", value: "/run/secrets/gossip/secrets"}]));

@@ -25,11 +25,11 @@ clusterId: ""
 advertiseAddress: "$(POD_IP):7280"
 
 # Additional seed nodes as HOST:PORT, such as members outside this release. Default: none, so only the headless Service is a seed.
-# With extra seeds, the network policy admits gossip from any source and allows all outgoing UDP and TCP, so set gossipSecret too.
+# With extra seeds, the network policy admits gossip from any source and allows all outgoing UDP and TCP. Those members need the secret.
 extraSeeds: []
 
 # Whether the pods use the network of their nodes, for members outside Kubernetes that cannot reach pod IPs. Default: false. It allows
-# one member per node and needs the pod security level "privileged". Network policies do not apply, so set gossipSecret and tokenSecret.
+# one member per node and needs the pod security level "privileged". Network policies do not apply.
 hostNetwork: false
 
 # Additional host names that HTTP clients may use, such as that of an Ingress. Default: none. The names of the chart's Services and
@@ -52,21 +52,18 @@ env: {}
 # The level debug adds key names, and trace adds every datagram, which produces a large log.
 log: info
 
-# How long a member waits for a peer before it reports ready without one. Default: 60s. A longer timeout keeps an isolated member
-# out of the Service for longer, but also delays a member that really is the only one.
-readyTimeout: 60s
-
 # How long a deleted pod keeps serving before its member leaves. Default: 5. If it is shorter than the time that the Services and
 # load balancers need to stop routing to the pod, clients get refused connections. 0 removes the delay.
 stopDelaySeconds: 5
 
-# The name of a Secret with the keys "read" and "write", each of which holds one bearer token per line. If it is set, HTTP clients
-# need a token. Default: empty, so every client that reaches the Service can read and write.
+# The name of a Secret with the keys "read" and "write", each of which holds one bearer token for HTTP per line. Default: empty, which
+# selects NAME-tokens, where NAME is that of the StatefulSet. The first installation generates that Secret, and nothing changes or
+# deletes it afterwards. "helm template" and Argo CD cannot see whether it exists, so with those, create a Secret and name it here.
 tokenSecret: ""
 
-# The name of a Secret with the key "secrets", which holds one secret from "gossip secret new" per line. If it is set, traffic between
-# members is encrypted, and only members with the secret can join, which excludes Rust members. Default: empty, so gossip is neither
-# encrypted nor authenticated. To enable it in a running cluster, follow docs/operations/encryption.md.
+# The name of a Secret with the key "secrets", which holds one secret from "gossip secret new" per line. It encrypts the traffic between
+# members, and only members that have it can join. Default: empty, which selects NAME, and generates it like the tokens.
+# Rust members need an open cluster: set env.GOSSIP_PLAIN to "send", which needs no secret.
 gossipSecret: ""
 
 persistence:
@@ -103,9 +100,9 @@ disruptionBudget:
 
 networkPolicy:
   # Whether to create a NetworkPolicy that limits gossip to this release's pods and HTTP to the namespace. Default: true. It takes
-  # effect only if the network plugin enforces policies. Without it and without gossipSecret, any pod can join the cluster.
+  # effect only if the network plugin enforces policies.
   enabled: true
-  # Additional sources of HTTP requests, as NetworkPolicy peers. Default: none. Without tokenSecret, they can also write.
+  # Additional sources of HTTP requests, as NetworkPolicy peers. Default: none. They also need a token.
   # Example: [{namespaceSelector: {matchLabels: {name: monitoring}}}]
   httpFrom: []
   # The labels of the namespace that runs the cluster's DNS. Default: kube-system. An empty selector matches every namespace.

@@ -1,4 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
+#
+# Runs three members. They need the Secrets "gossip" and "gossip-tokens", which docs/operations/kubernetes.md creates.
+# If your members run without a secret, follow "Close an open cluster" on that page.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -39,25 +39,15 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- concat $hosts .Values.extraAllowedHosts | join "," -}}
 {{- end -}}
 
-{{/*
-The user id, or nothing if the platform chooses it ("user: null"). "helm upgrade --reuse-values" replaces the defaults of this chart
-with those of the installed one. The values of 0.1.0 have neither "user" nor "clusterDomain", and its pods ran as 10001.
-*/}}
-{{- define "gossip.user" -}}
-{{- if .Values.user }}{{ int64 .Values.user }}
-{{- else if not (or (hasKey .Values "user") (hasKey .Values "clusterDomain")) }}10001
-{{- end -}}
-{{- end -}}
-
 {{/* The environment variables with literal values, as a JSON object of strings. An entry of "env" replaces the chart's own. */}}
 {{- define "gossip.env" -}}
 {{- $env := dict "GOSSIP_LOG" .Values.log -}}
 {{- with .Values.javaOptions }}{{ $_ := set $env "JDK_JAVA_OPTIONS" . }}{{ end -}}
-{{- if .Values.tokenSecret -}}
+{{- if include "gossip.tokenSecret" . -}}
 {{- $_ := set $env "GOSSIP_READ_TOKEN_FILE" "/etc/gossip/tokens/read" -}}
 {{- $_ := set $env "GOSSIP_WRITE_TOKEN_FILE" "/etc/gossip/tokens/write" -}}
 {{- end -}}
-{{- if .Values.gossipSecret }}{{ $_ := set $env "GOSSIP_SECRET_FILE" "/etc/gossip/secrets/secrets" }}{{ end -}}
+{{- if include "gossip.gossipSecret" . }}{{ $_ := set $env "GOSSIP_SECRET_FILE" "/etc/gossip/secrets/secrets" }}{{ end -}}
 {{- if .Values.persistence.enabled }}{{ $_ := set $env "GOSSIP_DATA_DIR" "/var/lib/gossip" }}{{ end -}}
 {{- range $name, $value := .Values.env -}}
 {{- $_ := set $env $name (kindIs "string" $value | ternary $value (toJson $value)) -}}
@@ -65,12 +55,11 @@ with those of the installed one. The values of 0.1.0 have neither "user" nor "cl
 {{- toJson $env -}}
 {{- end -}}
 
-{{/* The value that members get for a setting, from "extraArgs" or else the environment. Takes (list ROOT KEY). */}}
+{{/* The value that a member gets for a setting, from its arguments or else its variables. Takes (list ARGUMENTS VARIABLES KEY). */}}
 {{- define "gossip.setting" -}}
-{{- $root := index . 0 -}}
-{{- $key := index . 1 -}}
-{{- $value := get (include "gossip.env" $root | fromJson) (printf "GOSSIP_%s" ($key | upper | replace "-" "_")) -}}
+{{- $key := index . 2 -}}
+{{- $value := get (index . 1 | default dict) (printf "GOSSIP_%s" ($key | upper | replace "-" "_")) | default "" -}}
 {{- $prefix := printf "--%s=" $key -}}
-{{- range $root.Values.extraArgs }}{{ if hasPrefix $prefix . }}{{ $value = trimPrefix $prefix . }}{{ end }}{{ end -}}
+{{- range index . 0 }}{{ if hasPrefix $prefix . }}{{ $value = trimPrefix $prefix . }}{{ end }}{{ end -}}
 {{- $value -}}
 {{- end -}}

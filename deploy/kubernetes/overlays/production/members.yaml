@@ -21,10 +21,6 @@ spec:
           env:
             - name: GOSSIP_DATA_DIR
               value: /var/lib/gossip
-            - name: GOSSIP_READ_TOKEN_FILE
-              value: /etc/gossip/tokens/read
-            - name: GOSSIP_WRITE_TOKEN_FILE
-              value: /etc/gossip/tokens/write
           resources:
             requests:
               cpu: 200m
@@ -34,14 +30,6 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/gossip
-            - name: tokens
-              mountPath: /etc/gossip/tokens
-              readOnly: true
-      volumes:
-        - name: tokens
-          secret:
-            secretName: gossip-tokens
-            defaultMode: 0440
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -52,6 +52,7 @@ class ManifestsTest {
     void theBaseIsConsistent() {
         DeploymentAssertions members = new DeploymentAssertions(built("base"));
         members.areConsistent();
+        members.areClosedBy("gossip", "gossip-tokens");
         assertThat(members.set().getSpec().getReplicas()).isEqualTo(3);
         assertThat(members.container().getImage()).isEqualTo("gossip:" + SourceTree.version());
     }
@@ -60,6 +61,7 @@ class ManifestsTest {
     void theOverlayPersistsDataAndRequiresTokens() {
         DeploymentAssertions members = new DeploymentAssertions(built("overlays/production"));
         members.areConsistent();
+        members.areClosedBy("gossip", "gossip-tokens");
         assertThat(members.set().getSpec().getReplicas()).isEqualTo(5);
         assertThat(members.set().getSpec().getVolumeClaimTemplates()).hasSize(1);
         assertThat(members.container().getEnv().stream().map(EnvVar::getName))

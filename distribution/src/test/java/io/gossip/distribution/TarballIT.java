@@ -181,7 +181,9 @@ class TarballIT {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "127.0.0.2", "0.0.0.0", "[::1]", "[::]"})
     void theHealthCheckFindsTheAddressOfTheMember(String host) throws Exception {
-        List<String> arguments = List.of("node", "--listen-addr=" + host + ":0", "--gossip-addr=127.0.0.1:0");
+        Path token = Files.writeString(directory.resolve("token"), "a-token-that-no-check-needs\n");
+        List<String> arguments = List.of(
+                "node", "--listen-addr=" + host + ":0", "--gossip-addr=127.0.0.1:0", "--read-token-file=" + token);
         try (Program member = Program.start(home.resolve("bin/gossip"), arguments, Map.of("JAVA_OPTS", "-Xmx64m"))) {
             // The first request loads many classes, which can take longer than the 3 s that the script waits.
             assertThat(member.get("/health/live", "localhost")).contains("200");
