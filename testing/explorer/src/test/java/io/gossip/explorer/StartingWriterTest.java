@@ -74,6 +74,9 @@ class StartingWriterTest {
             cluster.simulation.nameServer().put(NAME, () -> List.of(host, starting));
             cluster.sleep(60_000);
             assertThat(isReady(cluster, member)).isTrue();
+            assertThat(put(cluster, member))
+                    .as("a write that the listed member has not confirmed")
+                    .startsWith("503");
             cluster.simulation.nameServer().fail(NAME);
             cluster.sleep(60_000);
             assertThat(isReady(cluster, member)).isTrue();
