@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.cli.config.ProgramOptionTable;
+import io.gossip.config.internal.key.ConfigKey;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConfigCommandTest {
+    private static final List<ConfigKey> LISTED_KEYS = ProgramOptionTable.KEYS.all().stream()
+            .filter(key -> !key.isDeprecated())
+            .toList();
+
     @TempDir
     Path directory = Path.of("unset");
 
@@ -30,7 +36,7 @@ final class ConfigCommandTest {
             CommandResult run = CommandResult.of(asked);
             assertThat(run.status()).isZero();
             assertThat(run.out().lines())
-                    .hasSize(ProgramOptionTable.KEYS.all().size())
+                    .hasSameSizeAs(LISTED_KEYS)
                     .anyMatch(line -> line.matches("fanout +5 +.*gossip\\.yaml:2"))
                     .anyMatch(line -> line.matches("set +a=1 +--set"))
                     .anyMatch(line -> line.matches("protocol +auto +default"));
@@ -46,7 +52,7 @@ final class ConfigCommandTest {
                         .out())
                 .path("settings");
 
-        assertThat(settings).hasSameSizeAs(ProgramOptionTable.KEYS.all());
+        assertThat(settings).hasSameSizeAs(LISTED_KEYS);
         assertThat(settings)
                 .filteredOn(one -> one.path("key").asText().equals("fanout"))
                 .singleElement()
