@@ -31,8 +31,8 @@ final class WebLoginIT {
     void logsInWithADoubleClickAndLogsOut() throws Exception {
         AtomicInteger clicks = new AtomicInteger();
         Promise<Void> bothArrived = Promise.promise();
-        GossipClusterManager manager = new GossipClusterManager(
-                new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
+        GossipClusterManager manager =
+                new GossipClusterManager(new GossipNodeOptions().setListenAddress("127.0.0.1:0"));
         Vertx vertx =
                 Vertx.builder().withClusterManager(manager).buildClustered().await();
         try {

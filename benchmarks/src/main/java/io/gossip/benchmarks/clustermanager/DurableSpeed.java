@@ -92,8 +92,8 @@ public final class DurableSpeed {
                 Cluster<MemberDriver> cluster = new Cluster<>("benchmarks", "durable-release")) {
             List<String> options = rolloutOptions(System.getProperty("java.class.path"));
             IntFunction<MemberDriver> ownLauncher = DurableMember.launcher(cluster, ownHosts, 0, options, true);
-            IntFunction<MemberDriver> otherLauncher = DurableMember.launcher(
-                    cluster, otherHosts, DurableMember.MEMBERS, rolloutOptions(args[2]), true);
+            IntFunction<MemberDriver> otherLauncher =
+                    DurableMember.launcher(cluster, otherHosts, DurableMember.MEMBERS, rolloutOptions(args[2]), true);
             List<MemberDriver> ownMembers = DurableMember.start(cluster, ownLauncher);
             List<MemberDriver> otherMembers = DurableMember.start(cluster, otherLauncher);
             compare(
