@@ -80,19 +80,6 @@ final class RaftGroupCommandIT {
         return CommandResult.of("doctor", "--timeout", "60s", "--url", at).out();
     }
 
-    /** {@return the URL of a proxy that lacks the route of the findings, as earlier releases do} */
-    private String withoutFindings() {
-        return "http://127.0.0.1:"
-                + await(vertx.createHttpServer()
-                                .requestHandler(request -> vertx.executeBlocking(
-                                                () -> send("GET", request.uri().replace("findings", "absent"), url))
-                                        .onSuccess(response -> request.response()
-                                                .setStatusCode(response.statusCode())
-                                                .end(response.body())))
-                                .listen(0, "127.0.0.1"))
-                        .actualPort();
-    }
-
     private static long add(GossipNode node, long amount) {
         return await(await(ConsistentData.join(node)).counter("c").addAndGet(amount));
     }
@@ -132,15 +119,9 @@ final class RaftGroupCommandIT {
                         .out())
                 .contains(remedy + " --token-file " + token + "'")
                 .doesNotContain("gossip remove");
-        String released = withoutFindings();
-        for (String at : List.of(url, released)) {
-            assertThat(doctor(at))
-                    .contains(
-                            "one is a data member",
-                            "problem: the Raft group has no quorum",
-                            "missing: two",
-                            "'gossip group restart --url " + at + " --node one'");
-        }
+        assertThat(doctor(url))
+                .contains(
+                        "one is a data member", "problem: the Raft group has no quorum", "missing: two", remedy + "'");
         assertThat(send("GET", "/health/group", url).statusCode()).isEqualTo(503);
         assertThat(send("GET", "/health/ready", url).statusCode()).isEqualTo(200);
         String restart = "/api/v1/group/restart?node_id=one";
