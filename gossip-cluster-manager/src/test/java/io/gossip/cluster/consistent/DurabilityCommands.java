@@ -12,7 +12,7 @@ import io.vertx.ext.web.sstore.ClusteredSessionStore;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.util.Objects;
 
-/** The commands of a {@link MemberProcess} that earlier releases cannot load. */
+/** The commands of a {@link MemberProcess} for its storage, and for the web sessions that tests of durability use. */
 final class DurabilityCommands {
     enum Action {
         IS_DURABLE,

@@ -32,7 +32,6 @@ final class AcknowledgementProbe {
                         before.timeouts().get(Operation.WRITE), after.timeouts().get(Operation.WRITE));
     }
 
-    /** It also runs with the jars of earlier releases, which have this method too. */
     private ClusterManagerStatus status() {
         return Health.managerStatus(node).orElseThrow();
     }

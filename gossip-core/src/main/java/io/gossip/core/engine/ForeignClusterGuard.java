@@ -55,7 +55,7 @@ final class ForeignClusterGuard {
         INTRODUCE,
         /** Respond, but learn nothing from it. Only for a SYN. */
         ANSWER,
-        /** Ignore it. */
+        /** Ignore it. Only for a response. */
         DROP,
         /** Ignore it, and tell the operator, because the address has been foreign for long. Only for a response. */
         REPORT

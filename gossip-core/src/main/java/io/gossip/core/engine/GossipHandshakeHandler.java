@@ -109,11 +109,7 @@ final class GossipHandshakeHandler {
         versions.heard(version, source);
         ResolvedCompactDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(syn.digest()) : null;
         Digest shown = resolved == null ? syn.digest() : resolved.fullEntries();
-        Verdict verdict = guard.syn(shown, resolved, source, nowNanos);
-        if (verdict == Verdict.DROP) {
-            return;
-        }
-        boolean isAccepted = verdict == Verdict.ACCEPT;
+        boolean isAccepted = guard.syn(shown, resolved, source, nowNanos) == Verdict.ACCEPT;
         counters.answered |= isAccepted;
         membershipUpdater.process(isAccepted ? shown : NOBODY, isAccepted ? resolved : null, source, nowNanos);
         int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
