@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** The test's handle for a {@link SessionProcess}. Its name is its node id, and the event bus address of one of its consumers. */
@@ -94,6 +95,26 @@ final class MemberHandle extends MemberJvm {
 
     int laggingMembers() {
         return call("lagging", new JsonObject()).getInteger("members");
+    }
+
+    /** Returns the ids of the cluster managers that this one knows, including its own. */
+    List<String> nodes() {
+        return outcomes(call("nodes", new JsonObject()), String.class);
+    }
+
+    /** Returns the names of the Raft voters, as this member sees them. */
+    List<String> voters() {
+        return outcomes(call("group", new JsonObject()), String.class);
+    }
+
+    /** Returns why consistent operations fail at this member, or an empty string. */
+    String groupTrouble() {
+        return Objects.requireNonNullElse(call("group", new JsonObject()).getString("trouble"), "");
+    }
+
+    /** Closes Vert.x without ending the process. After SIGTERM, the JVM may drop what the member logs while it leaves. */
+    void closeVertx() {
+        call("close", new JsonObject());
     }
 
     /** Starts a {@link WebShop}, and returns the HTTP port of each of its event loops. */

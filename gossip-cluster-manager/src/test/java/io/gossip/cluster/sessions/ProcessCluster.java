@@ -9,6 +9,7 @@ import io.gossip.testkit.Cluster;
 import io.gossip.testkit.MemberJvm;
 import io.gossip.testkit.Network;
 import io.gossip.testkit.RandomSeed;
+import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -68,6 +69,14 @@ final class ProcessCluster extends Cluster<MemberHandle> {
     /** Returns the ready members that run this release, oldest first. */
     List<MemberHandle> members(Release release) {
         return ready.stream().filter(member -> started.get(member) == release).toList();
+    }
+
+    /** Returns the options with which a member in the test's own process joins on the loopback. */
+    GossipNodeOptions options() {
+        return new GossipNodeOptions()
+                .setClusterId(clusterId)
+                .setListenAddress("127.0.0.1:0")
+                .setSeedNodes(ready.stream().map(MemberHandle::address).toList());
     }
 
     /** Starts members one after the other. */

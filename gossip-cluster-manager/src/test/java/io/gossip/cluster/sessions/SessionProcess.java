@@ -34,6 +34,7 @@ public final class SessionProcess {
     private static final DeliveryOptions DELIVERY = new DeliveryOptions().setSendTimeout(120_000);
 
     private final Vertx vertx;
+    private final GossipClusterManager manager;
     private final GossipNode node;
     private final AsyncMap<String, Buffer> sessions;
     private final SessionValues values;
@@ -42,6 +43,7 @@ public final class SessionProcess {
     private SessionProcess(
             Vertx vertx, GossipClusterManager manager, AsyncMap<String, Buffer> sessions, JsonObject settings) {
         this.vertx = vertx;
+        this.manager = manager;
         this.sessions = sessions;
         node = Objects.requireNonNull(manager.node());
         values = new SessionValues(settings.getLong("randomSeed"));
@@ -102,9 +104,17 @@ public final class SessionProcess {
                         .map(Message::body);
             case "lagging" ->
                 Future.succeededFuture(JsonObject.of("members", new AcknowledgementProbe(node).laggingMembers()));
+            case "nodes" -> Future.succeededFuture(JsonObject.of("outcomes", new JsonArray(manager.getNodes())));
+            case "group" ->
+                node.group()
+                        .orElseThrow()
+                        .status()
+                        .map(status ->
+                                JsonObject.of("outcomes", new JsonArray(status.voters()), "trouble", status.trouble()));
             case "shop" ->
                 WebShop.deploy(vertx, node, WebShop.Store.valueOf(command.getString("store")))
                         .map(ports -> JsonObject.of("outcomes", new JsonArray(ports)));
+            case "close" -> vertx.close().map(new JsonObject());
             case "heap" -> vertx.executeBlocking(() -> JsonObject.of("bytes", heapAfterGc()));
             default -> throw new IllegalArgumentException("Unknown command: " + command);
         };
