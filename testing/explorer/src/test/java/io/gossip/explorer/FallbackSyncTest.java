@@ -184,7 +184,7 @@ class FallbackSyncTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CURRENT, false", "NONE, false", "NONE, true"})
+    @CsvSource({"CURRENT, false", "CURRENT, true", "NONE, false", "NONE, true"})
     void aMemberThatWasDeclaredDeadGetsTheWritesThatWereNotPublished(Defaults defaults, boolean hasSecret) {
         run(defaults, hasSecret, (simulation, members) -> {
             Fault pause = members.get(0).pause();

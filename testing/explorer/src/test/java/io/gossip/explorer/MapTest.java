@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The eventually consistent maps of whole members, in cases that need their own settings, data or times to live. */
@@ -71,11 +72,13 @@ class MapTest {
                 .toList());
     }
 
-    @Test
-    void aClearThatTimesOutHasRemovedEveryKeyAtTheWriter() {
+    /** With the default settings, the clear succeeds once the peer counts as unreachable. Otherwise it times out. */
+    @ParameterizedTest
+    @EnumSource(names = {"CURRENT", "NONE"})
+    void aClearThatNoPeerAcknowledgesHasRemovedEveryKeyAtTheWriter(Defaults defaults) {
         Simulation.run(1, simulation -> {
-            List<Member> members = cluster(
-                    simulation, 2, options -> Defaults.NONE.applyTo(options).setPhiThreshold(1_000));
+            List<Member> members =
+                    cluster(simulation, 2, options -> defaults.applyTo(options).setPhiThreshold(1_000));
             Member writer = members.get(0);
             simulation.await(call(writer, map -> forKeys(2_500, key -> map.put(key, KILOBYTE))));
             members.get(1).pause();
@@ -83,7 +86,11 @@ class MapTest {
             Future<Void> clear = call(writer, AsyncMap::clear);
             simulation.await(clear::isComplete);
 
-            assertThat(clear.cause()).isInstanceOf(TimeoutException.class);
+            if (defaults == Defaults.NONE) {
+                assertThat(clear.cause()).isInstanceOf(TimeoutException.class);
+            } else {
+                assertThat(clear.cause()).isNull();
+            }
             int left = simulation.await(call(writer, AsyncMap::size));
             assertThat(left).isZero();
         });

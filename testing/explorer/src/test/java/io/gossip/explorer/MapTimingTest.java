@@ -32,6 +32,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Cases of the maps whose result depends on a timeout. {@code MapReplicationRuntimeIT}, {@code FallbackIT} and {@code LeavingIT} run
@@ -124,11 +126,13 @@ class MapTimingTest {
         return Health.managerSummary(Objects.requireNonNull(member.node())).orElseThrow();
     }
 
-    @Test
-    void reportsEveryTimeoutThatAFrozenMemberCauses() {
+    /** With the default settings, the write succeeds once the frozen member counts as unreachable. */
+    @ParameterizedTest
+    @EnumSource(names = {"CURRENT", "NONE"})
+    void reportsEveryTimeoutThatAFrozenMemberCauses(Defaults defaults) {
         Simulation.run(1, simulation -> {
             Sessions sessions = new Sessions(simulation);
-            Defaults.NONE.applyTo(sessions.options).setPhiThreshold(1_000);
+            defaults.applyTo(sessions.options).setPhiThreshold(1_000);
             Member writer = sessions.start("writer");
             Member frozen = sessions.start("frozen");
             Buffer value = sessions.value(10);
@@ -140,7 +144,11 @@ class MapTimingTest {
             simulation.await(write::isComplete);
             simulation.await(registered);
 
-            assertThat(write.cause()).isInstanceOf(TimeoutException.class);
+            if (defaults == Defaults.NONE) {
+                assertThat(write.cause()).isInstanceOf(TimeoutException.class);
+            } else {
+                assertThat(write.cause()).isNull();
+            }
             ClusterManagerStatus status = status(writer);
             assertThat(status.problems())
                     .extracting(Problem::kind)

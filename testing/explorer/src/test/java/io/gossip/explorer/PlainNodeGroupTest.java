@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elections among nodes without a cluster manager, on the loopback of one host. {@code ConsistentDataIT} has a real run of each case. */
@@ -100,8 +101,9 @@ class PlainNodeGroupTest {
         });
     }
 
-    @Test
-    void bootstrapsOnlyWhenTheSilentLoopbackSeedHasClosedItsPort() {
+    @ParameterizedTest
+    @EnumSource(names = {"CURRENT", "NONE"})
+    void bootstrapsOnlyWhenTheSilentLoopbackSeedHasClosedItsPort(Defaults defaults) {
         Simulation.run(1, simulation -> {
             Host host = simulation.addHost("host");
             Member stranger = host.startVertx();
@@ -112,19 +114,27 @@ class PlainNodeGroupTest {
             Node first = Node.launch(
                     simulation,
                     host,
-                    Defaults.NONE.applyTo(options(0)).addSeedNode(seed).setExpectedMembers(3));
+                    defaults.applyTo(options(0)).addSeedNode(seed).setExpectedMembers(3));
             Node.launch(
                     simulation,
                     host,
-                    Defaults.NONE.applyTo(options(1)).addSeedNode(seed).setExpectedMembers(3));
+                    defaults.applyTo(options(1)).addSeedNode(seed).setExpectedMembers(3));
 
             Future<Long> read = first.submit(data -> data.counter("c").get());
-            simulation.await(read::isComplete);
-            assertThat(read.cause()).hasMessageContaining("not bootstrapped");
+            if (defaults == Defaults.NONE) {
+                simulation.await(read::isComplete);
+                assertThat(read.cause()).hasMessageContaining("not bootstrapped");
+            } else {
+                simulation.sleep(ofMillis(10_000));
+                assertThat(read.isComplete()).as("it waits for the bootstrap").isFalse();
+            }
             assertThat(first.status().trouble()).contains(seed);
 
             simulation.await(stranger.call(vertx -> silent.close()));
             first.until(status -> status.trouble() == null);
+            if (defaults == Defaults.CURRENT) {
+                assertThat(simulation.await(read)).isZero();
+            }
             assertThat(first.increment()).isOne();
         });
     }

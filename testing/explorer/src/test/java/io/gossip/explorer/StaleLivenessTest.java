@@ -63,11 +63,12 @@ class StaleLivenessTest {
                 Checker.AVAILABILITY);
     }
 
-    @Test
-    void aYoungMemberSendsNoRequestsToTheWorkersThatWereLostDuringItsPause() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aYoungMemberSendsNoRequestsToTheWorkersThatWereLostDuringItsPause(boolean hasDefaults) {
+        Scenario cluster = Scenario.of(2, 5, Seeds.FIRST);
         passes(
-                Scenario.of(2, 5, Seeds.FIRST)
-                        .with(Trait.DEFAULTS_NONE)
+                (hasDefaults ? cluster : cluster.with(Trait.DEFAULTS_NONE))
                         .startAll()
                         .start(901)
                         .start(902)
