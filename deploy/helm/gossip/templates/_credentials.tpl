@@ -47,6 +47,12 @@ and refuse. Two members understand each other if their stages differ by at most 
 {{- toJson $stages -}}
 {{- end -}}
 
+{{/* The secrets in a Secret, as a JSON array. Takes the root context and the Secret's name. */}}
+{{- define "gossip.secretsIn" -}}
+{{- $secret := lookup "v1" "Secret" (first .).Release.Namespace (last .) -}}
+{{- regexFindAll "(?m)^[^#\\s]+" (get ($secret.data | default dict) "secrets" | b64dec) -1 | toJson -}}
+{{- end -}}
+
 {{/* The end of every refusal. */}}
 {{- define "gossip.steps" -}}
 {{- $name := include "gossip.name" . -}}

@@ -52,3 +52,20 @@ data:
 {{- fail (printf "\nThis upgrade would split the cluster: the pod %s runs with %s, and cannot talk to a member with %s.%s" $pod (index $stages (int $stage)) (index $stages $wanted) $steps) }}
 {{- end }}
 {{- end }}
+
+{{- /* A member with another Secret can join only if both have a secret in common. */}}
+{{- $name := include "gossip.gossipSecret" . }}
+{{- range $pod := $hasCluster.items }}
+{{- range $pod.spec.volumes }}
+{{- if and $name (hasKey $running $pod.metadata.name) (eq .name "secrets") .secret }}
+{{- $mounted := include "gossip.secretsIn" (list $ .secret.secretName) | fromJsonArray }}
+{{- $shared := list }}
+{{- range include "gossip.secretsIn" (list $ $name) | fromJsonArray }}
+{{- if has . $mounted }}{{ $shared = append $shared . }}{{ end }}
+{{- end }}
+{{- if and $mounted (not $shared) }}
+{{- fail (printf "\nThis upgrade would split the cluster: the pod %s uses the Secret %s, which has no secret in common with %s. Nothing has been changed. Set gossipSecret=%s, or copy its contents." $pod.metadata.name .secret.secretName $name .secret.secretName) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}

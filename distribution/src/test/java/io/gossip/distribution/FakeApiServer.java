@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -52,9 +53,14 @@ final class FakeApiServer implements AutoCloseable {
 
     /** Adds a Secret with the keys of both the secret and the tokens. */
     void putSecret(String name) {
+        putSecret(name, "x");
+    }
+
+    void putSecret(String name, String secrets) {
         documents.put(NAMESPACE + "secrets/" + name, """
-                {"apiVersion": "v1", "kind": "Secret", "data": {"secrets": "eA==", "read": "eA==", "write": "eA=="}}
-                """);
+                {"apiVersion": "v1", "kind": "Secret", "data": {"secrets": "%s", "read": "eA==", "write": "eA=="}}
+                """.formatted(
+                        Base64.getEncoder().encodeToString(secrets.getBytes(UTF_8))));
     }
 
     private void respond(HttpExchange exchange) throws IOException {
