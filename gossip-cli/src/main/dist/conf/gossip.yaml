@@ -9,11 +9,11 @@
 # "gossip config" lists all settings, "gossip config --schema" prints their JSON Schema, and "gossip config --check FILE"
 # validates this file.
 
-# The address of the HTTP API. Default: 127.0.0.1:10000. Set tokens (see below) before you expose it to a network.
+# The address of the HTTP API. Default: 127.0.0.1:10000. Beyond the loopback, it needs a token file (see below).
 #listen-addr: 0.0.0.0:8080
 
 # The UDP address for gossip. Default: derived from listen-addr or from the route to a seed node, otherwise 127.0.0.1:10000.
-# Set secret-file before you expose it to an untrusted network.
+# Beyond the loopback, it needs secret-file.
 #gossip-addr: 0.0.0.0:7280
 
 # The address at which other members reach this one. Default: the gossip address or, if that is a wildcard, the address that routes
@@ -31,7 +31,8 @@
 #  - gossip-2.example:7280
 
 # A file of shared secrets, one per line, which "gossip secret new" generates. Traffic between members is then encrypted, and only
-# members with the secret can join, which excludes Rust members. Default: none, so anyone who can reach the gossip port can join.
+# members with the secret can join, which excludes Rust members. Default: none, so the member starts only on the loopback.
+# A cluster with Rust members sets "plain: send" instead, and is then open to anyone who can reach it.
 #secret-file: secrets
 
 # The Ed25519 private key with which this member signs its state. Default: none, so the state is unsigned. "gossip identity new FILE"
@@ -65,7 +66,8 @@
 #dead-node-grace-period: 24h
 
 # Files of bearer tokens for the HTTP API, one token per line. Read tokens can read, and write tokens can read and write. If either
-# file is set, clients need a token. Default: none, so every client that reaches the API can read and write.
+# file is set, clients need a token. Default: none, so the API starts only on the loopback, where every process of the
+# machine can read and write.
 #read-token-file: tokens/readers
 #write-token-file: tokens/writers
 
@@ -73,8 +75,8 @@
 #tls-cert: tls/tls.crt
 #tls-key: tls/tls.key
 
-# How long the member waits for a peer before it reports ready without one. Default: no limit. A timeout lets a single member
-# become ready, but also an isolated one.
+# How long the member waits for a peer before it reports ready without one. Default: no limit. A member whose seeds resolve
+# only to itself needs no timeout. With one, a member that is cut off becomes ready too.
 #ready-timeout: 30s
 
 # The log level: error, warn, info, debug, trace or off. Add LOGGER=LEVEL for a single logger or "json" for JSON lines, separated by

@@ -212,7 +212,7 @@ class SecretRuleIT {
     }
 
     @Test
-    void aRunningMemberOpensOnlyWhenTheSettingsOfItsProcessDo() throws IOException {
+    void aRunningMemberStaysAsStrictAsItsProcessWasAtTheStart() throws IOException {
         Path file = Files.writeString(
                 directory.resolve("gossip.json"),
                 JsonObject.of("secret-file", secret).encode());
@@ -227,7 +227,34 @@ class SecretRuleIT {
 
         Files.writeString(
                 file, JsonObject.of("secret-file", secret, "plain", "accept").encode());
-        assertThat(Waiting.result(node.reconfigure(open)).applied()).containsExactly("plain");
+        assertThat(Waiting.failure(node.reconfigure(open))).hasMessageContainingAll("weaken", "restart");
+    }
+
+    @Test
+    void changesOfThePolicyApplyInTheOrderOfTheirCalls() {
+        System.setProperty("gossip.plain", "accept");
+        Transport memory = new InMemoryNetwork(new SplittableRandom(1)).transport();
+        GossipNodeOptions closed = new GossipNodeOptions().setSecretFile(secret).setListenAddress(NETWORK);
+        GossipNode node = Waiting.result(GossipNode.start(vertx, closed, Map.of(), memory::open));
+        GossipNodeOptions refuse = node.options();
+        GossipNodeOptions accept = node.options().setPlain(PlainDatagrams.ACCEPT);
+
+        // On the node's own event loop, no other task can run between the two calls.
+        Waiting.result(node.withState(state -> Future.all(node.reconfigure(accept), node.reconfigure(refuse)))
+                .compose(both -> both));
+
+        assertThat(node.options().getPlain()).isEqualTo(PlainDatagrams.REFUSE);
+        assertThat(Waiting.result(node.reconfigure(accept)).applied()).containsExactly("plain");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anUnreadableSettingsFileFailsTheStartBeyondTheLoopback(Way way) {
+        System.setProperty("gossip.config", directory.resolve("missing.json").toString());
+
+        assertThat(outcome(start(way, NETWORK, new GossipNodeOptions().setPlain(PlainDatagrams.SEND))))
+                .contains("cannot read", "missing.json");
+        assertThat(outcome(start(way, LOOPBACK, new GossipNodeOptions()))).isEqualTo("started");
     }
 
     @ParameterizedTest

@@ -12,13 +12,9 @@ import io.gossip.transport.internal.startup.IgnoredSettings;
 import io.gossip.transport.internal.vertx.UnsharedAddress;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 final class SecretRule {
+    private static final String SECRET_FILE = "secret-file";
+    private static final String PLAIN = "plain";
     private static final String COMMANDS =
             "Run '(umask 077; gossip secret new > secrets)' once, copy the file to every member, and run"
                     + " 'export GOSSIP_SECRET_FILE=secrets' there, or set secret-file";
@@ -38,8 +36,16 @@ final class SecretRule {
     private final Vertx vertx;
     private final OptionTable table;
 
-    /** One of the member's servers that other machines can reach; null while there is none. Further ones need no check. */
-    private volatile @Nullable String exposed;
+    /**
+     * A server of the member that other machines can reach.
+     *
+     * @param where names it, as the beginning of an error
+     * @param settings what the process had set when the server started
+     */
+    private record Exposure(String where, List<RawSetting> settings) {}
+
+    /** The first such server; null while there is none. Further ones need no check. */
+    private volatile @Nullable Exposure exposure;
 
     /** Creates the rule for one run of a member, whose options have the given table. */
     SecretRule(Vertx vertx, OptionTable table) {
@@ -64,68 +70,75 @@ final class SecretRule {
      * @return fails with {@link IllegalArgumentException} if the server must not listen
      */
     Future<Void> admit(GossipNodeOptions options, String server, String host) {
-        if (exposed != null || Environment.of(vertx).isSimulated()) {
+        if (exposure != null) {
             return Future.succeededFuture();
         }
-        return UnsharedAddress.resolve(vertx, host).compose(ip -> {
-            if (ip.isLoopbackAddress()) {
-                return Future.succeededFuture();
+        String where = server + " would listen beyond the loopback, at " + ErrorTextSanitizer.oneLine(host) + ",";
+        return isExposed(host)
+                .compose(isExposed -> !isExposed
+                        ? Future.succeededFuture()
+                        : readSettings(options, where).map(settings -> {
+                            Exposure wanted = new Exposure(where, settings);
+                            requireStrictEnough(wanted, options.getPlain());
+                            missingSecret(options, where).ifPresent(error -> {
+                                throw new IllegalArgumentException(error);
+                            });
+                            exposure = wanted;
+                            return null;
+                        }));
+    }
+
+    /** {@return whether other machines can reach a server that listens at a host} */
+    Future<Boolean> isExposed(String host) {
+        return Environment.of(vertx).isSimulated()
+                ? Future.succeededFuture(false)
+                : UnsharedAddress.resolve(vertx, host).map(ip -> !ip.isLoopbackAddress());
+    }
+
+    /**
+     * Checks new options of a running member. Only {@code plain} can open it, and that does not change in options without a secret.
+     * Does not block, so that changes apply in the order of their calls.
+     *
+     * @throws IllegalArgumentException if the options are weaker than the settings that the process had at the start
+     */
+    void admitChange(GossipNodeOptions wanted) {
+        Exposure running = exposure;
+        if (running != null && wanted.getSecretFile() != null) {
+            requireStrictEnough(running, wanted.getPlain());
+        }
+    }
+
+    /** {@return the process's {@code secret-file} and {@code plain}} Fails unless the options use that file. */
+    private Future<List<RawSetting>> readSettings(GossipNodeOptions options, String where) {
+        ProcessSettings process = Environment.of(vertx).settings();
+        if (!IgnoredSettings.mayExist(process)) {
+            return Future.succeededFuture(List.of());
+        }
+        return Workers.IO.call(vertx, () -> {
+            List<RawSetting> settings =
+                    new EmbeddedNodeConfigReader(table).protections(process, Set.of(SECRET_FILE, PLAIN));
+            RawSetting secret = find(settings, SECRET_FILE);
+            if (secret != null && !secret.namesFile(options.getSecretFile())) {
+                throw overridden(where, "do not use the secret of", secret);
             }
-            String where = server + " would listen beyond the loopback, at " + ErrorTextSanitizer.oneLine(host) + ",";
-            return requireProcessSettings(options, where).map(kept -> {
-                missingSecret(options, where).ifPresent(error -> {
-                    throw new IllegalArgumentException(error);
-                });
-                exposed = where;
-                return kept;
-            });
+            return settings;
         });
     }
 
-    /** Checks new options of a running member, of which only {@code plain} can open it. Completes at once unless that is weakened. */
-    Future<Void> admitChange(GossipNodeOptions current, GossipNodeOptions wanted) {
-        String where = exposed;
-        return where == null || wanted.getSecretFile() == null || !isWeaker(wanted.getPlain(), current.getPlain())
-                ? Future.succeededFuture()
-                : requireProcessSettings(new GossipNodeOptions(current).setPlain(wanted.getPlain()), where);
+    private void requireStrictEnough(Exposure server, PlainDatagrams wanted) {
+        RawSetting plain = find(server.settings(), PLAIN);
+        RawSetting source = plain != null ? plain : find(server.settings(), SECRET_FILE);
+        if (source != null
+                && isWeaker(wanted, new GossipNodeOptions(RawSetting.jsonOf(server.settings(), table)).getPlain())) {
+            throw overridden(server.where(), "set plain=" + wanted.word() + ", and so weaken", source);
+        }
     }
 
-    private Future<Void> requireProcessSettings(GossipNodeOptions options, String where) {
-        ProcessSettings process = Environment.of(vertx).settings();
-        if (!IgnoredSettings.mayExist(process)) {
-            return Future.succeededFuture();
-        }
-        return Workers.IO
-                .call(vertx, () -> {
-                    List<RawSetting> settings =
-                            new EmbeddedNodeConfigReader(table).unchecked(process.properties(), process.variables());
-                    return overridden(settings, options);
-                })
-                .compose(overridden -> overridden.isEmpty()
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(
-                                new IllegalArgumentException(where + " with options from code or JSON that "
-                                        + overridden.get() + ". Start from GossipNodeOptions.ofProcess() or"
-                                        + " GossipOptions.ofProcess(), and override neither secret-file nor plain, or change the"
-                                        + " settings of the process")));
-    }
-
-    /** {@return how the options fall short of the settings, as the predicate of a sentence} Blocks. */
-    private static Optional<String> overridden(List<RawSetting> settings, GossipNodeOptions options) {
-        RawSetting secret = find(settings, "secret-file");
-        if (secret != null && !namesFile(secret, options.getSecretFile())) {
-            return Optional.of("do not use the secret of " + name(secret));
-        }
-        RawSetting plain = find(settings, "plain");
-        RawSetting source = plain != null ? plain : secret;
-        PlainDatagrams weakest = plain == null || !plain.errors().isEmpty()
-                ? PlainDatagrams.REFUSE
-                : new GossipNodeOptions(
-                                RawSetting.jsonOf(List.of(plain), plain.key().table()))
-                        .getPlain();
-        return source != null && isWeaker(options.getPlain(), weakest)
-                ? Optional.of("set plain=" + options.getPlain().word() + ", and so weaken " + name(source))
-                : Optional.empty();
+    private static IllegalArgumentException overridden(String where, String how, RawSetting setting) {
+        return new IllegalArgumentException(where + " with options from code or JSON that " + how + " "
+                + setting.origin().name(setting.key()) + ". Start from GossipNodeOptions.ofProcess() or"
+                + " GossipOptions.ofProcess(), and override neither secret-file nor plain, or restart the process with"
+                + " other settings");
     }
 
     private static @Nullable RawSetting find(List<RawSetting> settings, String key) {
@@ -133,20 +146,6 @@ final class SecretRule {
                 .filter(setting -> setting.key().name().equals(key))
                 .findFirst()
                 .orElse(null);
-    }
-
-    private static String name(RawSetting setting) {
-        return setting.origin().name(setting.key());
-    }
-
-    private static boolean namesFile(RawSetting setting, @Nullable String file) {
-        try {
-            return file != null
-                    && setting.errors().isEmpty()
-                    && Files.isSameFile(Path.of(Objects.toString(setting.toJson())), Path.of(file));
-        } catch (IOException | InvalidPathException unusable) {
-            return false;
-        }
     }
 
     /** The policies are declared from the strictest to the weakest. */

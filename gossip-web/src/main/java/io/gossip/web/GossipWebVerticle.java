@@ -194,18 +194,33 @@ public class GossipWebVerticle extends VerticleBase {
 
     private Future<?> readSettings(GossipWebOptions options) {
         HttpSettings settings = options.settings;
-        if (settings != null) {
-            demanded = settings;
-            return Workers.IO
-                    .call(vertx, () -> new ProcessAccess(vertx, settings, options))
-                    .map(read -> access = read);
-        }
+        demanded = settings;
+        return readProtections(options)
+                .compose(read -> settings == null
+                        ? Future.succeededFuture()
+                        : Workers.IO
+                                .call(vertx, () -> new ProcessAccess(vertx, settings, options))
+                                .map(files -> access = files));
+    }
+
+    /** The settings that came with the options may be those of another process, so this one's take precedence. */
+    private Future<?> readProtections(GossipWebOptions options) {
         ProcessSettings process = Environment.of(vertx).settings();
+        HttpExposure exposure = exposure(options);
         // On the loopback, the member itself warns about HTTP settings that nobody has read.
-        if (!exposure(options).isExposed() || process.isClaimed() || this instanceof OwnSettings) {
+        if (!exposure.isExposed() || process.isClaimed() || this instanceof OwnSettings) {
             return Future.succeededFuture();
         }
-        return Workers.IO.call(vertx, () -> HttpSettings.namedBy(process)).map(read -> demanded = read);
+        HttpSettings settings = options.settings;
+        return Workers.IO
+                .call(vertx, () -> {
+                    Optional<HttpSettings> named = HttpSettings.namedBy(process);
+                    if (named.isPresent() && settings != null) {
+                        exposure.requireSettings(named.get().tokenFilesReplacedBy(settings), DROPPED_REMEDY);
+                    }
+                    return named;
+                })
+                .map(named -> demanded = named.orElse(settings));
     }
 
     private Future<?> startChecked(GossipWebOptions options) {

@@ -44,7 +44,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Starts an HTTP server in every way, at every kind of address. Where the machine lacks an address, a server that the rule admits
@@ -196,6 +198,40 @@ class HttpExposureIT {
         System.setProperty("gossip.admin-read-token-file", tokenFile);
 
         result(start(Way.ADMIN_SERVER, "shop.example", true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ADMIN_SERVER, admin-read-token-file", "OF_PROCESS, read-token-file"})
+    void anotherSpellingOfATokenFileDoesNotDropIt(Way way, String key) {
+        System.setProperty(
+                "gossip." + key, Path.of(tokenFile).resolveSibling("./tokens").toString());
+
+        result(start(way, "shop.example", true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read-token-file", "write-token-file", "tls-cert"})
+    void theOptionsOfAnotherProcessCannotDropASettingOfThisOne(String key) {
+        System.setProperty("gossip." + key, "of-the-operator");
+
+        assertThat(failure(start(Way.OF_PROCESS, "shop.example", true))).hasMessageContaining("drop gossip." + key);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"VERTICLE", "DEPLOYMENT_CONFIG", "OF_PROCESS", "SERVER", "ADMIN_SERVER"})
+    void anUnreadableSettingsFileFailsTheStartBeyondTheLoopback(Way way) {
+        System.setProperty("gossip.config", tokenFile + ".json");
+
+        assertThat(failure(start(way, "shop.example", true))).hasMessageContainingAll("cannot read", "tokens.json");
+        result(start(way, "127.0.0.1", true));
+    }
+
+    @Test
+    void anInvalidProtectionFailsTheStartBeyondTheLoopback() {
+        System.setProperty("gossip.health-needs-token", "certainly");
+
+        assertThat(failure(start(Way.VERTICLE, "shop.example", true)))
+                .hasMessageContaining("gossip.health-needs-token");
     }
 
     private boolean startsIfBindable(Way way, String host, boolean hasTokens) {

@@ -184,8 +184,8 @@ public final class ClusterManagerRuntime {
                 : new GossipNodeOptions(options)
                         .setMaxMapBytes(MapByteBudgetCalculator.mapBytes(options, environment.maxHeapBytes()));
         return loop.start(() -> NodeInternals.startEmbedded(vertx, withPeerPort, addressHints)
-                .compose(node -> Future.succeededFuture()
-                        .compose(started -> {
+                .compose(node -> hooks.admit(node)
+                        .compose(admitted -> {
                             Context context = vertx.getOrCreateContext();
                             EventBusMemberAndConsumerRegistry members = new EventBusMemberAndConsumerRegistry(
                                     NodeInternals.of(node).members(),

@@ -3,8 +3,10 @@ package io.gossip.cluster.internal.vertx;
 
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.netty.util.NetUtil;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBusOptions;
@@ -40,24 +42,31 @@ public final class BusHooks {
     private static final String ADD_OPENS =
             "--add-opens io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster";
 
-    /** Writes a final field, as {@link Field#set} does. */
-    public interface FieldWriter {
+    /** Reads and writes the private final fields of the bus, as {@link Field} does. */
+    public interface FieldAccess {
         void write(Field field, Object owner, Object value) throws IllegalAccessException;
+
+        default Object read(Field field, Object owner) throws IllegalAccessException {
+            return field.get(owner);
+        }
     }
 
     private final Vertx vertx;
-    private final FieldWriter writer;
+    private final FieldAccess access;
 
     /** The TLS that the server needs, and does not have yet. */
     private volatile @Nullable ConnectionSecurity pendingTls;
+
+    /** Whether the bus may listen at a host that the member has not admitted, because its options cannot be read. */
+    private volatile boolean isHostUnknown;
 
     public BusHooks(Vertx vertx) {
         this(vertx, (field, owner, value) -> field.set(owner, value));
     }
 
-    public BusHooks(Vertx vertx, FieldWriter writer) {
+    public BusHooks(Vertx vertx, FieldAccess access) {
         this.vertx = vertx;
-        this.writer = writer;
+        this.access = access;
     }
 
     /** {@return the host that gossip should follow ({@code -cluster-host}); null if there is none, or it cannot be read} */
@@ -76,6 +85,32 @@ public final class BusHooks {
     private static boolean isLoopback(String host) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
         return host.equals("localhost") || (literal != null && literal.isLoopbackAddress());
+    }
+
+    /** Checks the application's TLS before the bus listens. Without access to the options, {@link #admitAnnounced} decides. */
+    public Future<Void> admit(GossipNode node) {
+        EventBusOptions options;
+        try {
+            options = options();
+        } catch (ReflectiveOperationException | RuntimeException inaccessible) {
+            isHostUnknown = vertx.isClustered();
+            return Future.succeededFuture();
+        }
+        return BusTls.admit(node, options);
+    }
+
+    /** {@return the host of gossip, for a bus that has none of its own} The member has admitted it already. */
+    public String followGossip(GossipNode node) {
+        isHostUnknown = false;
+        return node.listenAddress().host();
+    }
+
+    /**
+     * Checks a bus with an unknown host by the one that Vert.x announces for it. The port is open by then, but the application
+     * does not have its Vert.x instance yet, so the bus has no consumers.
+     */
+    public Future<Void> admitAnnounced(GossipNode node, String host) {
+        return isHostUnknown ? NodeInternals.of(node).admit("The event bus", host) : Future.succeededFuture();
     }
 
     /**
@@ -214,11 +249,11 @@ public final class BusHooks {
     }
 
     private Object read(String name) throws ReflectiveOperationException {
-        return field(vertx.eventBus().getClass(), name).get(vertx.eventBus());
+        return access.read(field(vertx.eventBus().getClass(), name), vertx.eventBus());
     }
 
     private void write(String name, Object value) throws ReflectiveOperationException {
-        writer.write(field(vertx.eventBus().getClass(), name), vertx.eventBus(), value);
+        access.write(field(vertx.eventBus().getClass(), name), vertx.eventBus(), value);
     }
 
     private static Field field(Class<?> type, String name) throws NoSuchFieldException {

@@ -9,6 +9,7 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.InMemoryNetwork;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.internal.security.SharedSecret;
 import io.vertx.core.Future;
@@ -16,15 +17,19 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.http.ClientAuth;
 import io.vertx.test.tls.Cert;
 import io.vertx.test.tls.Trust;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -39,6 +44,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The clustered event bus of members that have a shared secret. */
 @Timeout(300)
@@ -157,6 +164,50 @@ class BusTlsIT {
         start(PlainDatagrams.REFUSE, own).awaitReplyFrom(start(PlainDatagrams.REFUSE, own));
 
         assertThat(logged).anyMatch(line -> line.contains("unauthenticated connections, because its EventBusOptions"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, true", "REQUEST, true", "REQUIRED, false"})
+    void refusesTlsThatAdmitsAnyClientBeyondTheLoopback(ClientAuth clientAuth, boolean hasTrust) {
+        assertThatThrownBy(() -> start(PlainDatagrams.REFUSE, onTheNetwork(clientAuth, hasTrust)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("192.0.2.1", "setClientAuth(ClientAuth.REQUIRED)", "setTrustOptions");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REFUSE, REQUIRED", "ACCEPT, NONE", "SEND, NONE"})
+    void reachesItsBindWithClientCertificatesOrInAnOpenCluster(PlainDatagrams plain, ClientAuth clientAuth) {
+        assertThatThrownBy(() -> start(plain, onTheNetwork(clientAuth, true))).isInstanceOf(BindException.class);
+    }
+
+    /** The address is reserved for documentation, so no machine can bind it. */
+    private static EventBusOptions onTheNetwork(ClientAuth clientAuth, boolean hasTrust) {
+        EventBusOptions bus = new EventBusOptions()
+                .setHost("192.0.2.1")
+                .setSsl(true)
+                .setClientAuth(clientAuth)
+                .setKeyCertOptions(Cert.SERVER_JKS.get());
+        return hasTrust ? bus.setTrustOptions(Trust.SERVER_JKS.get()) : bus;
+    }
+
+    @Test
+    void aBusWithoutAHostOfItsOwnIsJudgedByTheHostOfGossip() {
+        Vertx vertx = Vertx.vertx();
+        try {
+            GossipNodeOptions options = new GossipNodeOptions()
+                    .setListenAddress("192.0.2.1:7280")
+                    .setSecretFile(directory.resolve("secrets").toString());
+            GossipNode node = GossipNode.start(
+                            vertx, options, Map.of(), new InMemoryNetwork(new SplittableRandom(1)).transport())
+                    .await();
+
+            assertThatThrownBy(() -> BusTls.admit(node, new EventBusOptions().setSsl(true))
+                            .await())
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContainingAll("192.0.2.1", "ClientAuth.REQUIRED");
+        } finally {
+            vertx.close().await();
+        }
     }
 
     @Test

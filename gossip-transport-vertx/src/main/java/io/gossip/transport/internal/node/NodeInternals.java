@@ -115,6 +115,9 @@ public abstract class NodeInternals {
     /** Checks whether a further server of the member may listen at a host, which beyond the loopback needs a secret. */
     public abstract Future<Void> admit(String server, String host);
 
+    /** Returns whether other machines can reach a server that listens at a host. */
+    public abstract Future<Boolean> isExposed(String host);
+
     /** Returns the store of the node's data directory, if it has one. */
     public abstract Optional<DirectoryStore> directory();
 

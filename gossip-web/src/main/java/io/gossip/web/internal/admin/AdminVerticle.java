@@ -10,7 +10,6 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.option.NodeOptionTable;
@@ -84,17 +83,22 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
                 .compose(this::deployWeb);
     }
 
-    /** Returns the sources of the process's admin token files that the options do not use. Blocks if a settings file is named. */
+    /** Returns the sources of the process's admin token files that an exposed server does not use. Blocks. */
     private List<String> droppedTokenFiles() {
-        ProcessSettings process = Environment.of(vertx).settings();
+        if (!HttpExposure.of(vertx, address()).isExposed()) {
+            return List.of();
+        }
         JsonObject used = options.toJson();
         return new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS)
-                .validSettings(process.properties(), process.variables()).stream()
-                        .filter(setting -> TOKEN_KEYS.contains(setting.key().name()))
-                        .filter(setting -> !setting.toJson()
-                                .equals(used.getValue(setting.key().option().name())))
+                .protections(Environment.of(vertx).settings(), TOKEN_KEYS).stream()
+                        .filter(setting -> !setting.namesFile(
+                                used.getString(setting.key().option().name())))
                         .map(setting -> setting.origin().name(setting.key()))
                         .toList();
+    }
+
+    private HostPort address() {
+        return HostPort.parse("adminAddress", Objects.requireNonNull(options.getAdminAddress()));
     }
 
     private static Future<Void> start(VerticleBase verticle, Context context) {
@@ -128,7 +132,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     }
 
     private Future<?> deployWeb(List<String> dropped) {
-        HostPort address = HostPort.parse("adminAddress", Objects.requireNonNull(options.getAdminAddress()));
+        HostPort address = address();
         HttpExposure exposure = HttpExposure.of(vertx, address);
         exposure.requireSettings(dropped, "Start from GossipNodeOptions.ofProcess(), and keep its admin token files");
         exposure.requireTokens(
