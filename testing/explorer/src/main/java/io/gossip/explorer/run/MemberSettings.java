@@ -25,11 +25,11 @@ final class MemberSettings {
     /** @param start counts the starts of all members, from 1 */
     static GossipNodeOptions apply(Scenario scenario, int member, long start, GossipNodeOptions shared) {
         GossipNodeOptions options = new GossipNodeOptions(shared).setLiteMember(Scenario.isWorker(member));
-        boolean isUpdated = scenario.has(Trait.MIXED_DEFAULTS) && start % 2 == 1;
+        defaults(scenario, start).applyTo(options);
         for (Trait trait : scenario.traits()) {
             options = switch (trait) {
                 case ORDINARY -> options.setStartHold(StartHold.SEEDS);
-                case LATE_SPARES, FULL_WORKLOAD, MIXED_DEFAULTS, VERTICLES, NO_MANAGER -> options;
+                case LATE_SPARES, FULL_WORKLOAD, VERTICLES, NO_MANAGER -> options;
                 case SECRET -> options.setSecretFile(Secret.FILE);
                 case ZONES -> options.setZone("zone-" + member % 3);
                 case FIXED_IDS ->
@@ -42,14 +42,24 @@ final class MemberSettings {
                 case SMALL_LIMITS ->
                     options.setMaxMapBytes(smallLimit(member)).setMaxConsistentBytes(smallLimit(member));
                 case DISKS -> member == 0 ? options : options.setConsistentDataDir("/data");
-                case DEFAULTS_NONE -> isUpdated ? options : Defaults.NONE.applyTo(options);
-                case DEFAULTS_0_6 -> isUpdated ? options : Defaults.V0_6.applyTo(options);
+                case DEFAULTS_NONE, DEFAULTS_0_6, MIXED_DEFAULTS -> options; // applied above
                 case SHORT_TOMBSTONES -> options.setTombstoneGraceMillis(SHORT_TOMBSTONE_MILLIS);
                 case OLD -> options.setMaxMembers(Past.MAX_MEMBERS);
                 case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
             };
         }
         return options;
+    }
+
+    private static Defaults defaults(Scenario scenario, long start) {
+        boolean isUpdated = start % 2 == 1;
+        if (isUpdated && scenario.has(Trait.MIXED_DEFAULTS)) {
+            return Defaults.CURRENT;
+        }
+        if (scenario.has(Trait.DEFAULTS_0_6) && (isUpdated || !scenario.has(Trait.DEFAULTS_NONE))) {
+            return Defaults.V0_6;
+        }
+        return scenario.has(Trait.DEFAULTS_NONE) ? Defaults.NONE : Defaults.CURRENT;
     }
 
     /** {@return a member's limit for each kind of map, with {@link Trait#SMALL_LIMITS}}  */

@@ -19,6 +19,15 @@ import java.util.stream.Stream;
  * would rarely be healthy enough for a guarantee to apply. What costs much CPU time, such as a large cluster, is rare.
  */
 public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScenario {
+    /** The seeds of {@code fixed-seeds.txt} that were chosen with other settings than their remainder selects. */
+    private static final Map<Long, List<Trait>> PINNED_DEFAULTS = Map.of(
+            1058L, List.of(Trait.DEFAULTS_NONE, Trait.DEFAULTS_0_6),
+            2328L, List.of(Trait.DEFAULTS_0_6),
+            2603L, List.of(Trait.DEFAULTS_NONE),
+            3562L, List.of(Trait.DEFAULTS_0_6),
+            6209L, List.of(Trait.DEFAULTS_NONE, Trait.DEFAULTS_0_6),
+            11068L, List.of(Trait.DEFAULTS_NONE, Trait.DEFAULTS_0_6));
+
     final SplittableRandom random;
     final TreeSet<Integer> running = new TreeSet<>();
     Scenario scenario;
@@ -58,14 +67,9 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
         if (Math.floorMod(scenario.randomSeed(), 40) >= 30) {
             scenario = scenario.with(Trait.OLD);
         }
-        scenario =
-                switch (Math.floorMod(scenario.randomSeed(), 14)) { // a period that meets all the other kinds of seed
-                    case 5 -> scenario.with(Trait.DEFAULTS_0_6);
-                    case 7, 8 -> scenario.with(Trait.DEFAULTS_NONE).with(Trait.MIXED_DEFAULTS);
-                    case 9, 10 -> scenario.with(Trait.DEFAULTS_0_6).with(Trait.MIXED_DEFAULTS);
-                    case 11, 12 -> scenario.with(Trait.DEFAULTS_NONE);
-                    default -> scenario;
-                };
+        for (Trait trait : defaults(scenario.randomSeed())) {
+            scenario = scenario.with(trait);
+        }
         if (!oneIn(3)) {
             sometimes(20, Trait.SECRET);
             EnumSet.range(Trait.ZONES, Trait.SMALL_LIMITS).forEach(trait -> sometimes(5, trait));
@@ -73,6 +77,18 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
         if (scenario.randomSeed() % 3 == 0) {
             scenario = scenario.with(Trait.SHORT_TOMBSTONES);
         }
+    }
+
+    private static List<Trait> defaults(long randomSeed) {
+        return PINNED_DEFAULTS.getOrDefault(
+                randomSeed,
+                switch (Math.floorMod(randomSeed, 14)) { // a period that meets all the other kinds of seed
+                    case 5 -> List.of(Trait.DEFAULTS_0_6);
+                    case 7, 8 -> List.of(Trait.DEFAULTS_NONE, Trait.MIXED_DEFAULTS);
+                    case 9, 10 -> List.of(Trait.DEFAULTS_0_6, Trait.MIXED_DEFAULTS);
+                    case 11, 12 -> List.of(Trait.DEFAULTS_NONE);
+                    default -> List.of();
+                });
     }
 
     boolean hasDisks() {

@@ -39,7 +39,7 @@ public enum Trait {
     OLD,
     /** Members have the settings of a member of 0.9.0 without {@code defaults}. */
     DEFAULTS_NONE,
-    /** Members have the settings of a member of 0.9.0 with {@code defaults=0.6}. */
+    /** Members have the settings of a member of 0.9.0 with {@code defaults=0.6}. With {@link #DEFAULTS_NONE}, every second process has them. */
     DEFAULTS_0_6,
     /** With one of those two: every second process that starts has the default settings, as during a rolling update or its rollback. */
     MIXED_DEFAULTS,
