@@ -66,7 +66,6 @@ public class GossipWebVerticle extends VerticleBase {
     private volatile @Nullable GossipWebOptions currentOptions; // replaced, never modified
     private @Nullable ProcessAccess access;
     private @Nullable HttpSettings demanded; // the protections that the options must keep
-    private List<String> reportedDrops = List.of();
     private WebSecurityOptions enforced = new WebSecurityOptions();
     private @Nullable WebHttpServer listener;
     private @Nullable ExclusiveTcpPortClaim claim;
@@ -232,10 +231,10 @@ public class GossipWebVerticle extends VerticleBase {
                 own.isTokenRequired() || !own.getTokens().isEmpty(),
                 files == null ? CODE_REMEDY : FILE_REMEDY,
                 files == null ? "the address in GossipWebOptions" : files.addressSource(options));
-        warnOfDrops(options);
         if (files == null) {
             return start(options);
         }
+        files.review(options, DROPPED_REMEDY);
         return start(options)
                 .recover(failure -> Future.failedFuture(server == null ? files.withSource(failure, options) : failure))
                 .onSuccess(started -> files.watch(() -> {
@@ -250,18 +249,6 @@ public class GossipWebVerticle extends VerticleBase {
 
     private List<String> dropped(GossipWebOptions options) {
         return demanded == null ? List.of() : demanded.droppedBy(options);
-    }
-
-    private void warnOfDrops(GossipWebOptions options) {
-        List<String> dropped = dropped(options);
-        if (!dropped.isEmpty() && !dropped.equals(reportedDrops)) {
-            LOG.log(
-                    Level.WARNING,
-                    "The HTTP API at " + options.address() + " ignores " + String.join(", ", dropped)
-                            + ", because code or JSON overrides the settings. " + DROPPED_REMEDY
-                            + ", or remove these settings");
-        }
-        reportedDrops = dropped;
     }
 
     private Future<?> start(GossipWebOptions options) {
@@ -417,7 +404,9 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private void apply(GossipWebOptions options) {
-        warnOfDrops(options);
+        if (access != null) {
+            access.review(options, DROPPED_REMEDY);
+        }
         GossipWebOptions effective = effective(options);
         WebSecurityOptions before = enforced;
         enforced = effective.getSecurity();

@@ -14,12 +14,15 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.security.TlsKeyPair;
+import io.gossip.web.internal.diagnosis.Finding;
+import io.gossip.web.internal.diagnosis.ServerNote;
 import io.gossip.web.internal.settings.TokenFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -34,11 +37,13 @@ import java.util.function.Supplier;
 final class ProcessAccess {
     private static final Logger LOG = VertxAwareLoggerFactory.of(ProcessAccess.class);
     private static final String SERVER = "The HTTP API";
+    private static final String VARIABLE_PREFIX = "GOSSIP_";
 
     private final Vertx vertx;
     private final HttpSettings settings;
     private final TokenFiles<TokenRole> own = new TokenFiles<>(SERVER);
     private final TokenFiles<TokenRole> admin = new TokenFiles<>(SERVER);
+    private final ServerNote note = new ServerNote();
 
     /** Reads the files. Blocks, and throws an {@link IllegalArgumentException} that names an unusable setting. */
     ProcessAccess(Vertx vertx, HttpSettings settings, GossipWebOptions options) {
@@ -55,6 +60,32 @@ final class ProcessAccess {
         }
         checkTls(options.getSecurity());
         warnIfRestricted(options);
+    }
+
+    /** Reports the settings that the options drop, which only a server on the loopback may do. Logs only what has changed. */
+    void review(GossipWebOptions options, String remedy) {
+        List<String> dropped =
+                settings.droppedBy(options).stream().map(ProcessAccess::withKey).toList();
+        if (dropped.isEmpty()) {
+            note.clear();
+            return;
+        }
+        String what = "HTTP API at " + options.address() + " ignores " + String.join(", ", dropped)
+                + ", because code or JSON overrides the settings";
+        String advice = remedy + ", or remove these settings";
+        String clause = Character.toLowerCase(advice.charAt(0)) + advice.substring(1);
+        if (note.set(new Finding("security_overridden", Finding.Level.NOTE, "the " + what, clause))) {
+            LOG.log(Level.WARNING, "The " + what + ". " + advice);
+        }
+    }
+
+    // A property or a line of a file already contains the key, under which the manual lists the setting.
+    private static String withKey(String source) {
+        return source.startsWith(VARIABLE_PREFIX)
+                ? source.substring(VARIABLE_PREFIX.length())
+                                .toLowerCase(Locale.ROOT)
+                                .replace('_', '-') + " (" + source + ")"
+                : source;
     }
 
     private void checkTls(WebSecurityOptions security) {
@@ -125,15 +156,17 @@ final class ProcessAccess {
         admin.watch(vertx, apply);
     }
 
-    /** Makes a rejected token file a problem of the member. */
+    /** Makes a rejected token file a problem of the member, and a dropped setting one of its findings. */
     void reportTo(String addressPrefix) {
         VertxLocalMemberRegistry.node(vertx, new GossipAddresses(addressPrefix)).ifPresent(node -> {
             ReloadHealth.attach(node, own);
             ReloadHealth.attach(node, admin);
+            note.attach(node);
         });
     }
 
     void close() {
+        note.detach();
         own.close();
         admin.close();
     }

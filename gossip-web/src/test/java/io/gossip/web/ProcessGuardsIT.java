@@ -45,6 +45,7 @@ class ProcessGuardsIT {
     private static final String READER = "reader-0123456789";
     private static final String OF_CODE = "in-code-0123456789";
     private static final String MEMBERS = "/api/v1/members";
+    private static final String FINDING = "security_overridden";
 
     @TempDir
     static Path tls;
@@ -108,6 +109,7 @@ class ProcessGuardsIT {
         assertThat(web.options()).isEqualTo(options());
         assertThat(web.options().toJson().encode()).doesNotContain(READER);
         assertThat(warnings.lines()).isEmpty();
+        assertThat(findings(web, true, READER)).doesNotContain(FINDING);
     }
 
     @ParameterizedTest
@@ -157,6 +159,7 @@ class ProcessGuardsIT {
                 .contains("GOSSIP_TLS_CERT", "GOSSIP_HEALTH_NEEDS_TOKEN", "GOSSIP_ALLOWED_HOST");
         assertThat(get(web, false, MEMBERS, "").statusCode()).isEqualTo(401);
         assertThat(get(web, false, MEMBERS, READER).statusCode()).isEqualTo(200);
+        assertThat(findings(web, false, READER)).contains(FINDING, "tls-cert (GOSSIP_TLS_CERT)");
     }
 
     @ParameterizedTest
@@ -171,6 +174,7 @@ class ProcessGuardsIT {
                 .doesNotContain(OF_CODE);
         assertThat(get(web, true, MEMBERS, READER).statusCode()).isEqualTo(401);
         assertThat(get(web, true, MEMBERS, OF_CODE).statusCode()).isEqualTo(200);
+        assertThat(findings(web, true, OF_CODE)).contains(FINDING);
     }
 
     /** Finds the setters by reflection, so that it covers those of later releases. */
@@ -243,6 +247,22 @@ class ProcessGuardsIT {
     }
 
     @Test
+    void anotherServerOfTheMemberListsTheFindingWhileItApplies() {
+        GossipWebVerticle other = result(deploy(Way.OBJECT, new GossipWebOptions().setPort(0)));
+        GossipWebVerticle web = result(deploy(Way.OBJECT, options()));
+
+        result(web.reconfigure(withTokenFromCode()));
+        assertThat(findings(other, false, "")).contains(FINDING);
+
+        result(web.reconfigure(options()));
+        assertThat(findings(other, false, "")).doesNotContain(FINDING);
+
+        result(web.reconfigure(withTokenFromCode()));
+        result(vertx.undeploy(web.deploymentID()));
+        assertThat(findings(other, false, "")).doesNotContain(FINDING);
+    }
+
+    @Test
     void aReconfigurationSaysThatOtherTokenFilesNeedARestart() {
         GossipWebVerticle web = result(deploy(Way.OBJECT, options()));
         assertThat(result(web.reconfigure(options())).needRestart()).isEmpty();
@@ -310,6 +330,12 @@ class ProcessGuardsIT {
                 .as(description)
                 .extracting(HttpResponse::statusCode)
                 .containsExactly(200, 401, 401);
+    }
+
+    private String findings(GossipWebVerticle web, boolean isTls, String token) {
+        HttpResponse<Buffer> response = get(web, isTls, "/api/v1/findings", token);
+        assertThat(response.statusCode()).isEqualTo(200);
+        return response.bodyAsString();
     }
 
     private HttpResponse<Buffer> get(GossipWebVerticle web, boolean isTls, String path, String token) {
