@@ -6,6 +6,7 @@ module io.gossip.web {
     requires transitive io.vertx.web;
     requires com.fasterxml.jackson.core;
     requires io.gossip.common;
+    requires io.netty.buffer;
     requires io.netty.codec;
     requires io.netty.codec.http;
     requires io.netty.common;

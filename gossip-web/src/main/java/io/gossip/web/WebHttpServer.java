@@ -2,6 +2,7 @@
 package io.gossip.web;
 
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.UnsharedAddress;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.RequestBodyReader;
@@ -9,6 +10,7 @@ import io.gossip.web.internal.security.CertificateReloader;
 import io.gossip.web.internal.security.FileDescriptorBudget;
 import io.gossip.web.internal.security.HttpConnectionLimiter;
 import io.gossip.web.internal.security.HttpExposure;
+import io.gossip.web.internal.security.RequestHeadBudget;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.Future;
@@ -109,8 +111,12 @@ final class WebHttpServer {
     }
 
     private Future<HttpServer> listen(HttpServerOptions serverOptions, Handler<HttpServerRequest> handler) {
+        RequestHeadBudget heads = new RequestHeadBudget(Environment.of(vertx).maxHeapBytes());
         HttpServer server = vertx.createHttpServer(serverOptions)
-                .connectionHandler(connections::opened)
+                .connectionHandler(connection -> {
+                    heads.watch(connection);
+                    connections.opened(connection);
+                })
                 .requestHandler(handler)
                 .invalidRequestHandler(this::rejectInvalid);
         return UnsharedAddress.of(vertx, options.getHost(), options.getPort())

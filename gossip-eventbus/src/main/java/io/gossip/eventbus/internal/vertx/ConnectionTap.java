@@ -4,6 +4,7 @@ package io.gossip.eventbus.internal.vertx;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
 import io.vertx.core.http.HttpConnection;
 import java.lang.reflect.Method;
 import java.util.Optional;
@@ -43,6 +44,10 @@ public final class ConnectionTap {
         } catch (ReflectiveOperationException hidden) {
             return null;
         }
+    }
+
+    public ChannelPipeline pipeline() {
+        return channel.pipeline();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
