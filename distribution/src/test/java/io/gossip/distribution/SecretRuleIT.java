@@ -217,9 +217,8 @@ class SecretRuleIT {
                 directory.resolve("gossip.json"),
                 JsonObject.of("secret-file", secret).encode());
         System.setProperty("gossip.config", file.toString());
-        Transport memory = new InMemoryNetwork(new SplittableRandom(1)).transport();
         GossipNode node = Waiting.result(GossipNode.start(
-                vertx, GossipNodeOptions.ofProcess().setListenAddress(NETWORK), Map.of(), memory::open));
+                vertx, GossipNodeOptions.ofProcess().setListenAddress(NETWORK), Map.of(), wrappedInMemory()));
         GossipNodeOptions open = node.options().setPlain(PlainDatagrams.ACCEPT);
 
         assertThat(Waiting.failure(node.reconfigure(open))).hasMessageContainingAll("weaken", "secret-file");
@@ -233,9 +232,8 @@ class SecretRuleIT {
     @Test
     void changesOfThePolicyApplyInTheOrderOfTheirCalls() {
         System.setProperty("gossip.plain", "accept");
-        Transport memory = new InMemoryNetwork(new SplittableRandom(1)).transport();
         GossipNodeOptions closed = new GossipNodeOptions().setSecretFile(secret).setListenAddress(NETWORK);
-        GossipNode node = Waiting.result(GossipNode.start(vertx, closed, Map.of(), memory::open));
+        GossipNode node = Waiting.result(GossipNode.start(vertx, closed, Map.of(), wrappedInMemory()));
         GossipNodeOptions refuse = node.options();
         GossipNodeOptions accept = node.options().setPlain(PlainDatagrams.ACCEPT);
 
@@ -311,6 +309,12 @@ class SecretRuleIT {
                                 .setHost(HostPort.parse("address", address).host()));
             case MESSAGE_PROXY -> MessageProxy.start(vertx, messaging);
         };
+    }
+
+    /** The wrapper makes it a custom transport, to which the rule applies, and it still binds nothing. */
+    private static Transport wrappedInMemory() {
+        Transport memory = new InMemoryNetwork(new SplittableRandom(1)).transport();
+        return (owner, address) -> memory.open(owner, address);
     }
 
     private static GossipServerOptions server(GossipOptions gossip) {
