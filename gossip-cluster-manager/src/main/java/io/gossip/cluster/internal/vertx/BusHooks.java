@@ -127,8 +127,9 @@ public final class BusHooks {
         ConnectionSecurity tls = tls(node);
         pendingTls = tls;
         patchOptions(node.options().getBusPort(), tls);
-        patchClient(connections, tls);
-        return patchSelector(connections, needsAvoidance);
+        boolean hasClient = patchClient(connections, tls);
+        return patchSelector(
+                connections, needsAvoidance && hasClient); // Both fail for one cause, which gets one warning.
     }
 
     /** Throws if the bus should be protected but is not. Call it once the bus is listening. */
@@ -199,12 +200,13 @@ public final class BusHooks {
     }
 
     /** TLS needs only the field {@code client}, so it does not depend on the further fields that the connections need. */
-    private void patchClient(BusConnections connections, @Nullable ConnectionSecurity tls) {
+    private boolean patchClient(BusConnections connections, @Nullable ConnectionSecurity tls) {
         boolean needsTls = tls != null;
         try {
             write("client", BusClient.wrap((NetClient) read("client"), tls, connections));
             needsTls = false;
             connections.takeOver(holders(), options(), SentBodies.of(vertx.eventBus()), tls != null);
+            return true;
         } catch (ReflectiveOperationException | RuntimeException inaccessible) {
             if (needsTls) {
                 throw cannotProtect(inaccessible);
@@ -212,8 +214,9 @@ public final class BusHooks {
             LOG.log(
                     Level.WARNING,
                     "Cannot replace stale event bus connections or apply max-bus-queue-bytes, so the bus recovers slowly from"
-                            + " network faults, and a member that does not read can exhaust the heap of this one. "
-                            + remedy(inaccessible) + ". Cause: " + inaccessible);
+                            + " network faults, a paused member can miss publications, and a member that does not read can"
+                            + " exhaust the heap of this one. " + remedy(inaccessible) + ". Cause: " + inaccessible);
+            return false;
         }
     }
 
