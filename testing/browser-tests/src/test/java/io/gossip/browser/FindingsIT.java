@@ -25,6 +25,9 @@ import io.gossip.eventbus.Readiness;
 import io.gossip.transport.group.GroupStatus;
 import io.gossip.transport.group.SingletonStatus;
 import io.gossip.transport.store.StoreHealth;
+import io.gossip.web.GossipWebOptions;
+import io.gossip.web.GossipWebVerticle;
+import io.gossip.web.WebSecurityOptions;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -98,6 +101,7 @@ class FindingsIT {
 
             compared.addAll(compare(troubledMembers(healthy, real.httpPort(), Setup.NONE), faultsOfTheNode(healthy)));
             compared.addAll(compare(troubledMembers(healthy, real.httpPort(), Setup.NAME), faultsOfTheData(healthy)));
+            compared.addAll(compareWithOverriddenSecurity(cluster));
             compared.addAll(compareWithOffers(cluster));
         }
 
@@ -114,6 +118,25 @@ class FindingsIT {
             assertThat(Doctor.run(browser)).isEqualTo("shop-1 is a data member (live: 3 data, 0 lite)\n" + shown);
             return finishAndListKinds();
         }
+    }
+
+    /** A second web verticle of the member drops a protection that the settings of the process ask for. */
+    private List<String> compareWithOverriddenSecurity(DashboardCluster cluster) {
+        GossipWebOptions options;
+        System.setProperty("gossip.allowed-host", "shop.example");
+        try {
+            options = GossipWebOptions.ofProcess();
+        } finally {
+            System.clearProperty("gossip.allowed-host");
+        }
+        DashboardCluster.Member member = cluster.member(0);
+        options.setPort(0).setAddressPrefix(member.prefix()).setSecurity(new WebSecurityOptions());
+        await(cluster.vertx().deployVerticle(new GossipWebVerticle(options)));
+
+        browser.openPage(member.httpPort());
+        browser.await("the page has the note", () -> Doctor.onPage(browser).contains("overrides the settings"));
+        assertThat(Doctor.run(browser)).contains(Doctor.onPage(browser));
+        return finishAndListKinds();
     }
 
     /** One offer has the name of the registered service, and the check of another has not passed. */
@@ -183,7 +206,7 @@ class FindingsIT {
                 ReservedKeys.GROUP,
                 new RaftGroupMembershipAnnouncement(openPort, "g").write(),
                 Setup.KEY,
-                new Setup(expectedMembers, seeds, "members").write());
+                new Setup(Setup.NONE, expectedMembers, seeds, "members").write());
     }
 
     /** The group works, but there is no directory to report its size. */
