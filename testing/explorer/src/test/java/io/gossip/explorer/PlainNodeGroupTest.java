@@ -2,6 +2,7 @@
 package io.gossip.explorer;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.ConsistentData;
@@ -125,7 +126,7 @@ class PlainNodeGroupTest {
                 simulation.await(read::isComplete);
                 assertThat(read.cause()).hasMessageContaining("not bootstrapped");
             } else {
-                simulation.sleep(ofMillis(10_000));
+                simulation.sleep(ofSeconds(10));
                 assertThat(read.isComplete()).as("it waits for the bootstrap").isFalse();
             }
             assertThat(first.status().trouble()).contains(seed);

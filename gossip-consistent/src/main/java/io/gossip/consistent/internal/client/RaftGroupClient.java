@@ -210,7 +210,7 @@ public final class RaftGroupClient {
         this.lease = lease;
         this.sessionListener = sessionListener;
         this.bootstrapStatus = bootstrapStatus;
-        this.locator = new LeaderLocator(self, environment, this::probe);
+        this.locator = new LeaderLocator(self, this::probe);
         this.pause = new LastPause(environment.nanoTime());
     }
 
