@@ -168,18 +168,12 @@ public record ValidatedNodeConfig(
     /**
      * Reads the token files of this configuration again. Blocks.
      *
-     * @return if one is unusable, this configuration with the current tokens of the other; otherwise, this configuration
+     * @return this configuration with the current tokens of each file that is usable
      */
-    public ValidatedNodeConfig besideUnusableTokenFile() {
+    public ValidatedNodeConfig withCurrentTokens() {
         List<AccessToken> all = new ArrayList<>();
-        boolean isAnyUnusable = false;
         for (TokenRole role : TokenRole.values()) {
-            Optional<List<String>> current = readTokens(role);
-            isAnyUnusable |= current.isEmpty();
-            current.orElse(tokens(role)).forEach(token -> all.add(new AccessToken(token, role)));
-        }
-        if (!isAnyUnusable) {
-            return this;
+            readTokens(role).orElse(tokens(role)).forEach(token -> all.add(new AccessToken(token, role)));
         }
         GossipWebOptions web = new GossipWebOptions(member.web());
         web.getSecurity().setTokens(all);

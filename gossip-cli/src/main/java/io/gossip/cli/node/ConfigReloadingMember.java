@@ -166,10 +166,10 @@ final class ConfigReloadingMember {
                 .onComplete(done -> polling.set(false));
     }
 
-    /** An unusable token file rejects every reload, but must not delay a revocation in the other one. */
+    /** An error in any file rejects every reload, but must not delay a revocation in a usable token file. */
     private synchronized Future<Void> reloadUsableTokens(Vertx vertx, GossipServer server) {
         Future<Void> reload = lastReload
-                .transform(done -> vertx.executeBlocking(() -> running.besideUnusableTokenFile()))
+                .transform(done -> vertx.executeBlocking(() -> running.withCurrentTokens()))
                 .compose(next -> applyTokens(next, server));
         lastReload = reload;
         return reload;
@@ -184,7 +184,7 @@ final class ConfigReloadingMember {
                 .andThen(applied -> {
                     if (applied.succeeded()) {
                         running = next;
-                        LOG.info("Reloaded only {}, because the other token file is unusable", changed.get(0));
+                        LOG.info("Reloaded only {}, because another file has an error", String.join(", ", changed));
                     }
                 })
                 .mapEmpty();

@@ -166,6 +166,20 @@ final class ReloadRollbackIT {
     }
 
     @Test
+    void anErrorInTheConfigurationFileDoesNotDelayARevocation() throws IOException {
+        write("gossip.yaml", BASE);
+        GossipServer member =
+                LocalNode.await(ConfigReloadingMember.of(sources(), 20).start(process));
+
+        write("gossip.yaml", BASE + "fanuot: 3\n");
+        write("tokens", "# " + OLD_TOKEN + "\n" + NEW_TOKEN);
+
+        LocalNode.await(
+                "the old token is revoked", () -> reload(member, OLD_TOKEN).statusCode() == 401);
+        assertThat(reload(member, NEW_TOKEN).statusCode()).isEqualTo(422);
+    }
+
+    @Test
     void onlyARestartRemovesAccessControl() throws IOException {
         GossipServer member = start(BASE + "allowed-host: [gossip.example]\nfanout: 5\n");
 
