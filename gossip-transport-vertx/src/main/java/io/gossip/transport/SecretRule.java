@@ -31,7 +31,7 @@ final class SecretRule {
     private static final String PLAIN = "plain";
     private static final String COMMANDS =
             "Run '(umask 077; gossip secret new > secrets)' once, copy the file to every member, and run"
-                    + " 'export GOSSIP_SECRET_FILE=secrets' there, or set secret-file";
+                    + " 'export GOSSIP_SECRET_FILE=secrets' there, or set secret-file. In Java, start from the options of ofProcess()";
 
     private final Vertx vertx;
     private final OptionTable table;
