@@ -4,6 +4,7 @@ package io.gossip.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
+import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterPublication;
@@ -206,12 +207,17 @@ class ClusterManagerIT {
             GossipServer observer =
                     WebFixture.await(GossipServer.start(outside, options(node("observer")), new UdpTransport()));
 
-            // Entries travel in gossip keys only while some member needs the fallback, so the observer poses as one of
-            // 0.2.
-            WebFixture.await(observer.node()
-                    .withState(access -> access.setReserved(
-                            EventBusReservedKeys.NODE,
-                            Optional.of(EventBusReservedKeys.write(new NodeInfo("127.0.0.1", 1, null))))));
+            // Entries travel in gossip keys only while some member needs the fallback, so the observer poses as a
+            // data member without a peer port.
+            Map<String, String> keys = Map.of(
+                    EventBusReservedKeys.NODE,
+                    EventBusReservedKeys.write(new NodeInfo("127.0.0.1", 1, null)),
+                    ReplicationGossipKeys.ENDPOINT_KEY,
+                    ReplicationGossipKeys.endpointValue(0, null),
+                    ReplicationGossipKeys.UNREACHABLE_KEY,
+                    ReplicationGossipKeys.unreachableValue(List.of(member.node().self()), 1 << 20));
+            keys.forEach((key, value) ->
+                    WebFixture.await(observer.node().withState(access -> access.setReserved(key, Optional.of(value)))));
             WebFixture.await("the entry is in a gossip key", () -> hasMapKey(observer.node()));
 
             listen(vertx, member, sessions, exposed);
