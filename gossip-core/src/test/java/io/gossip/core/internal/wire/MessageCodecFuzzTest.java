@@ -32,7 +32,7 @@ class MessageCodecFuzzTest {
             Malformed malformed = undecodable.defect();
             assertThat(malformed.offset()).isBetween(0, datagram.length);
             assertThat(new DatagramDissector(MAX_STREAM_BYTES).dissect(datagram))
-                    .isEqualTo(malformed);
+                    .isEqualTo(undecodable);
         }
     }
 }
