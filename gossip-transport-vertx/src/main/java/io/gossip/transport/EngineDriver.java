@@ -31,6 +31,7 @@ import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.AddressWatch;
 import io.gossip.transport.internal.node.LoopWatch;
 import io.gossip.transport.internal.node.NodeHealth;
+import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.startup.LocalPorts;
@@ -48,6 +49,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -93,6 +95,7 @@ final class EngineDriver {
     private final ApplicationListenerDispatcher listeners;
     private final @Nullable NodeStateRecorder persistence;
     private final @Nullable TcpConnectionCrashDetector liveness;
+    private final @Nullable BestEffortPeerChannel tunnel;
     private final Prober prober;
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
@@ -145,6 +148,10 @@ final class EngineDriver {
                 ? null
                 : new TcpConnectionCrashDetector(
                         members, peerPort, context, environment::nanoTime, jitter, prober, actions);
+        this.tunnel = peerPort == null
+                ? null
+                : peerPort.openTunnel(
+                        this::receivedByTunnel, () -> engine.config().authenticated());
         this.logger = logger;
         this.health = newHealth(isAddressFromRoutes);
         this.roundPulse = health.loop().add(FIRST_LOOKUP_MILLIS);
@@ -189,6 +196,9 @@ final class EngineDriver {
     void begin(boolean isClusterManager) {
         log.started(options.getClusterId());
         health.address().check();
+        if (tunnel != null) {
+            perform(engine.announceTunnel(tunnel.port(), environment.nanoTime()));
+        }
         if (options.isLiteMember()) {
             announce(ReservedKeys.LITE, "");
         }
@@ -276,6 +286,12 @@ final class EngineDriver {
         List<GossipAddress> foreign = engine.takeForeignAddresses();
         if (!foreign.isEmpty()) {
             checkForeign(foreign);
+        }
+    }
+
+    private void receivedByTunnel(NodeIdentity sender, byte[] datagram) {
+        if (phase != Phase.STOPPED) {
+            received(new Datagram(datagram, sender.gossipAddress()));
         }
     }
 
@@ -578,6 +594,8 @@ final class EngineDriver {
         }
         if (effect instanceof Effect.LiveNodesChanged changed) {
             listeners.liveNodesChanged(changed.liveNodes());
+        } else if (effect instanceof Effect.Tunnel copy) {
+            Objects.requireNonNull(tunnel).send(copy.target(), copy.port(), copy.datagram());
         } else if (effect instanceof Effect.WakeLater later) {
             timers.set(1 + TimeUnit.NANOSECONDS.toMillis(later.delayNanos()), () -> handle(new Input.Woken()));
         } else if (effect instanceof Effect.KnowledgeSettled settled) {

@@ -24,6 +24,16 @@ public sealed interface Effect {
     record Send(byte[] datagram, GossipAddress target, Purpose purpose, EngineStats.DatagramType type)
             implements Effect {}
 
+    /**
+     * Also sends the datagram of a {@link Send} over TCP, because it has an entry that may be too long for the path. The copy may be
+     * lost. It is produced only after {@link Gossiper#announceTunnel}, and only for a member that has done the same.
+     *
+     * @param datagram the bytes, which must not be modified
+     * @param target the receiver
+     * @param port the TCP port that the receiver has announced, on the host of its gossip address
+     */
+    record Tunnel(byte[] datagram, NodeIdentity target, int port) implements Effect {}
+
     /** The reason for sending a datagram. */
     enum Purpose {
         /** A SYN or a catch-up request to a live member, or a SYN to any known member while none is live. */

@@ -388,6 +388,21 @@ public final class Gossiper {
         return withState(access -> localState.restore(key, value, withTtl, nowNanos), nowNanos);
     }
 
+    /**
+     * Announces that the driver accepts datagrams over TCP, and performs {@link Effect.Tunnel}. The announcement must not wait behind
+     * an entry that needs the tunnel, so the first entry of more than 1,000 bytes and all later ones get new versions. No event
+     * reports that, so call this method before the node has peers or observers.
+     *
+     * @param port the TCP port, on the host of the gossip address
+     * @param nowNanos the monotonic time in nanoseconds, not earlier than in the previous call
+     * @return the effects that the driver must perform, in order
+     */
+    public List<Effect> announceTunnel(int port, long nowNanos) {
+        effects.begin(nowNanos);
+        localState.announceBeforeLongEntries(ReservedKeys.TUNNEL, Integer.toString(port), nowNanos);
+        return stepEnds(nowNanos);
+    }
+
     private List<Effect> stepEnds(long nowNanos) {
         for (GossipAddress doubted : members.revivalProbes.takeDue()) {
             guard.heardOfMemberAt(doubted);

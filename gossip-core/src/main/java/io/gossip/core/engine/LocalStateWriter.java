@@ -8,9 +8,12 @@ import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
 import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.KeyChange;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeState;
 import io.gossip.core.state.VersionedValue;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -35,6 +38,9 @@ final class LocalStateWriter {
     private static final long RENUMBER_STEP = 1L << 20;
 
     private static final long RENUMBER_PAUSE_NANOS = 60_000_000_000L;
+
+    /** A key and value of this size fit into one packet on any network. */
+    private static final int ONE_PACKET_ENTRY_BYTES = 1_000;
 
     private final Supplier<GossipConfig> config;
     private final NodeState node;
@@ -94,6 +100,17 @@ final class LocalStateWriter {
     /** Sets one of the engine's few short keys, without checks, because this must never fail. */
     void announce(String key, String value, long nowNanos) {
         node.set(key, value, nowNanos).ifPresent(this::written);
+    }
+
+    /** Like {@link #announce}, but moves the first long entry and all later ones behind the key. They keep their order. */
+    void announceBeforeLongEntries(String key, String value, long nowNanos) {
+        List<String> moved = node.snapshot().entries().stream()
+                .sorted(Comparator.comparingLong(KeyMutation::version))
+                .dropWhile(entry -> Utf8.length(entry.key()) + Utf8.length(entry.value()) <= ONE_PACKET_ENTRY_BYTES)
+                .map(KeyMutation::key)
+                .toList();
+        announce(key, value, nowNanos);
+        moved.forEach(later -> node.touch(later, nowNanos));
     }
 
     WriteResult delete(String key, long nowNanos) {

@@ -125,7 +125,7 @@ class LateKeysTest {
             fleet.at(
                     rust,
                     vertx -> requireNonNull(rust.node()).withState(access -> {
-                        List.of(ReservedKeys.CAN, ReservedKeys.PROTOCOL, ReservedKeys.LIFE_LINE)
+                        List.of(ReservedKeys.CAN, ReservedKeys.PROTOCOL, ReservedKeys.LIFE_LINE, ReservedKeys.TUNNEL)
                                 .forEach(key -> access.setReserved(key, Optional.empty()));
                         return true;
                     }));

@@ -201,15 +201,13 @@ public final class OutgoingMessageEncoder {
             return null;
         }
         partialDigest = digest.wasPart();
-        writeDelta(version, peer, target, maxBytes);
-        return writer.finish();
+        return finishWithDelta(version, peer, target, maxBytes);
     }
 
     public byte[] ack(ProtocolVersion version, Digest peer, GossipAddress target, int maxBytes) {
         partialDigest = false;
         writer.begin(version, MessageType.ACK);
-        writeDelta(version, peer, target, maxBytes);
-        return writer.finish();
+        return finishWithDelta(version, peer, target, maxBytes);
     }
 
     /** Resolves a V2 digest against the local member list. */
@@ -279,8 +277,7 @@ public final class OutgoingMessageEncoder {
                 beginDelta(target, maxBytes),
                 policy.towards(target, false).after(own),
                 random);
-        endDelta(delta, target, maxBytes);
-        return writer.finish();
+        return finishResponse(delta, target, maxBytes);
     }
 
     /**
@@ -315,6 +312,7 @@ public final class OutgoingMessageEncoder {
         int limitBytes = paths.limitBytes(target, maxBytes);
         ByteBudget budget = beginReceipt(member, limitBytes);
         wasRequestBlocked = false;
+        boolean hasOverBudgetEntry = false;
         if (asks && isDownloading(member, ownFromVersion)) {
             addNothingNew(members.self, ownFromVersion, budget);
         } else if (asks) {
@@ -326,6 +324,7 @@ public final class OutgoingMessageEncoder {
                         : deltaBytes(deltas.overBudget().get(0));
                 budget = beginReceipt(member, limitBytes + entryBytes);
                 own = deltas.build(from, budget, policy.towards(target, false));
+                hasOverBudgetEntry = !own.isEmpty();
             }
             count(own);
             if (own.isEmpty()) { // a value that fills a datagram is sent separately
@@ -334,7 +333,7 @@ public final class OutgoingMessageEncoder {
             }
         }
         writer.endDelta();
-        return writer.finish();
+        return finish(target, hasOverBudgetEntry);
     }
 
     /** Returns whether the receipt request that was just encoded had no room for the next entry, which only a push can carry. */
@@ -395,7 +394,7 @@ public final class OutgoingMessageEncoder {
         return wasDeltaEmpty;
     }
 
-    private void writeDelta(ProtocolVersion version, Digest peer, GossipAddress target, int maxBytes) {
+    private byte[] finishWithDelta(ProtocolVersion version, Digest peer, GossipAddress target, int maxBytes) {
         boolean isPart = isPart(peer, version);
         if (paths.hasInFlight(target)) {
             paths.acknowledge(target, version, owner -> {
@@ -405,7 +404,7 @@ public final class OutgoingMessageEncoder {
         }
         Delta delta = deltas.build(
                 members.cluster, peer, beginDelta(target, maxBytes), policy.towards(target, isPart), random);
-        endDelta(delta, target, maxBytes);
+        return finishResponse(delta, target, maxBytes);
     }
 
     /** Treats a V2 digest as the acknowledgement of the deltas in flight, as far as it shows versions. */
@@ -436,8 +435,8 @@ public final class OutgoingMessageEncoder {
         return writer.beginDelta(Math.min(available, maxBytes - writer.length()));
     }
 
-    /** Ends the delta of a response, or replaces it with an entry that exceeds the peer's size limit. */
-    private void endDelta(Delta limited, GossipAddress target, int maxBytes) {
+    /** Ends a response with its delta, or with an entry that exceeds the peer's size limit instead. */
+    private byte[] finishResponse(Delta limited, GossipAddress target, int maxBytes) {
         OverBudgetDeltaEntry entry = deltas.overBudget().isEmpty() ? null : chooseOverBudget(limited, target, maxBytes);
         Delta delta = entry == null
                 ? limited
@@ -447,6 +446,15 @@ public final class OutgoingMessageEncoder {
         deltasInRound += wasDeltaEmpty ? 0 : 1;
         count(delta);
         paths.sent(target, delta, writer.length(), deltas.wasCut(), entry != null);
+        return finish(target, entry != null);
+    }
+
+    private byte[] finish(GossipAddress target, boolean hasOverBudgetEntry) {
+        byte[] datagram = writer.finish();
+        if (hasOverBudgetEntry) {
+            paths.tunnel(target, datagram);
+        }
+        return datagram;
     }
 
     private @Nullable OverBudgetDeltaEntry chooseOverBudget(Delta limited, GossipAddress target, int maxBytes) {

@@ -12,7 +12,9 @@ import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.NodeDigest;
 import io.gossip.core.reconcile.OverBudgetDeltaEntry;
+import io.gossip.core.state.NodeState;
 import io.gossip.core.wire.ProtocolVersion;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class PeerPathMtuTable {
     private static final int MAX_PATHS = 1_024;
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+    private static final int MAX_PORT = 65_535;
+    private static final int NO_PORT = 0;
 
     private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
@@ -113,10 +119,41 @@ final class PeerPathMtuTable {
                     describeKey.apply(entry.mutation().key()) + " of "
                             + entry.node().identity() + " (" + entry.bytes()
                             + " bytes) does not reach " + peer + ", and blocks the later keys of its owner. The"
-                            + " network probably drops IP fragments: allow them, or shorten the value to"
-                            + " 1,000 bytes. The peer may also be at its max-state-bytes");
+                            + " network probably drops IP fragments: allow them, open the TCP peer port, or shorten"
+                            + " the value to 1,000 bytes. The peer may also be at its max-state-bytes");
         }
         return entry;
+    }
+
+    /**
+     * Sends a copy of a datagram with an entry that exceeds the peer's limit through the tunnel, if both ends have one. The search
+     * takes its arrival for that of the original. It therefore keeps trying larger sizes, ever more rarely, and finds a path that has
+     * recovered.
+     */
+    void tunnel(GossipAddress peer, byte[] datagram) {
+        if (datagram.length <= PathMtuSearch.PACKET_BYTES || tunnelPort(members.self) == NO_PORT) {
+            return;
+        }
+        // Only live members count, so that a forged source address opens no connection. A predecessor may still be one
+        // of them.
+        members.inOrder().stream()
+                .filter(member ->
+                        member.isLive() && member.identity().gossipAddress().equals(peer))
+                .max(Comparator.comparing(member -> member.identity().generation(), Long::compareUnsigned))
+                .ifPresent(member -> {
+                    int port = tunnelPort(member.node);
+                    if (port != NO_PORT) {
+                        effects.add(new Effect.Tunnel(datagram, member.identity(), port));
+                    }
+                });
+    }
+
+    private static int tunnelPort(NodeState node) {
+        return node.value(ReservedKeys.TUNNEL)
+                .filter(PORT.asMatchPredicate())
+                .map(Integer::parseInt)
+                .filter(port -> port <= MAX_PORT)
+                .orElse(NO_PORT);
     }
 
     /** Records a delta that responds to a digest. */

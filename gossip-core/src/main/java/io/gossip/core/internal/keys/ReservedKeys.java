@@ -32,6 +32,12 @@ public final class ReservedKeys {
     /** The TCP peer port of a member that has one but no {@link #LIFE_LINE}. */
     public static final String PEER_PORT = PREFIX + "peer-port";
 
+    /**
+     * The TCP port on which a member also accepts datagrams. It is not a word in {@link #CAN}, because modules rewrite that key, and
+     * this one must precede every entry that needs the tunnel.
+     */
+    public static final String TUNNEL = PREFIX + "tunnel";
+
     /** The members whose processes a member has recently seen end, one identity per line. */
     public static final String GONE = PREFIX + "gone";
 

@@ -60,6 +60,9 @@ final class Link {
         long delayNanos = 0;
         for (Impairment impairment : fabric.impairments()) {
             if (applies(impairment)) {
+                if (impairment.dropsFragments() && packets > 1) {
+                    return;
+                }
                 if (impairment.loss() > 0 && random.nextDouble() >= StrictMath.pow(1 - impairment.loss(), packets)) {
                     return;
                 }

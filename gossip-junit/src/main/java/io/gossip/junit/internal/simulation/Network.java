@@ -63,6 +63,11 @@ public final class Network {
                 "lose " + percent + " % of the packets of " + host, Impairment.loss(linksOf(host), percent / 100.0));
     }
 
+    /** Drops IP fragments on all links, and so every datagram that exceeds an MTU of about 1,500 bytes. TCP is not affected. */
+    public Fault dropFragments() {
+        return impair("drop IP fragments", Impairment.noFragments((source, target) -> true));
+    }
+
     /**
      * Delays the packets from and to a host, by this time and up to a quarter more.
      *

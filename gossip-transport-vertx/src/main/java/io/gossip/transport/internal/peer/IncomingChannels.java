@@ -16,6 +16,7 @@ import java.util.Map;
 @SuppressWarnings("FutureReturnValueIgnored") // closing fails only if the channel is already closed
 final class IncomingChannels {
     private final int maxConnections;
+    private final int maxFrameBytes;
     private final int maxBytes;
 
     /** The bytes of each connection's incomplete message, beginning with the connection that has been idle longest. */
@@ -23,9 +24,10 @@ final class IncomingChannels {
 
     private long totalBytes;
 
-    /** {@code maxBytes} limits each message, and also all incomplete messages together. */
-    IncomingChannels(int maxConnections, int maxBytes) {
+    /** {@code maxFrameBytes} limits each message with its length, and {@code maxBytes} all incomplete messages together. */
+    IncomingChannels(int maxConnections, int maxFrameBytes, int maxBytes) {
         this.maxConnections = maxConnections;
+        this.maxFrameBytes = maxFrameBytes;
         this.maxBytes = maxBytes;
     }
 
@@ -36,7 +38,7 @@ final class IncomingChannels {
         }
         buffered.put(channel, 0);
         channel.closeFuture().addListener(closed -> forget(channel));
-        channel.pipeline().addLast(new LengthFieldBasedFrameDecoder(maxBytes, 0, Integer.BYTES, 0, Integer.BYTES) {
+        channel.pipeline().addLast(new LengthFieldBasedFrameDecoder(maxFrameBytes, 0, Integer.BYTES, 0, Integer.BYTES) {
             @Override
             public void channelRead(ChannelHandlerContext handler, Object input) throws Exception {
                 super.channelRead(handler, input);

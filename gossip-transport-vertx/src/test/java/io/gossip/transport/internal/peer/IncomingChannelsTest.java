@@ -8,7 +8,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 class IncomingChannelsTest {
-    private final IncomingChannels channels = new IncomingChannels(3, 100);
+    private final IncomingChannels channels = new IncomingChannels(3, 100, 100);
 
     private EmbeddedChannel connect() {
         EmbeddedChannel channel = new EmbeddedChannel();

@@ -37,6 +37,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the peer port over real sockets. */
 class PeerPortConnectionManagerTest {
@@ -214,6 +216,44 @@ class PeerPortConnectionManagerTest {
         }
 
         @Test
+        void tunnelCarriesTheLargestDatagramAndClosesAtALongerOne() {
+            BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+            get(onLoop(() ->
+                    Future.succeededFuture(port.openTunnel((sender, bytes) -> events.add(bytes.length), () -> false))));
+            PeerPortConnectionManager from = open(caller);
+
+            NettyPeerPortConnection connection = dialTunnel(from, events);
+            assertThat(take(events)).isEqualTo(called);
+            vertx.runOnContext(ignored -> connection.send(new byte[65_507], Long.MAX_VALUE));
+            assertThat(takeOther(events, called)).isEqualTo(65_507);
+
+            vertx.runOnContext(ignored -> connection.send(new byte[65_508], Long.MAX_VALUE));
+            assertThat(takeOther(events, called)).isEqualTo(PeerPortConnectionHandle.End.CLOSED);
+        }
+
+        @ParameterizedTest
+        @ValueSource(booleans = {false, true})
+        void tunnelAcceptsASenderThatClaimsAnotherHostOnlyIfAllAreAuthenticated(boolean isAuthenticated) {
+            BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+            get(onLoop(() -> Future.succeededFuture(
+                    port.openTunnel((sender, bytes) -> events.add(sender), () -> isAuthenticated))));
+            NodeIdentity elsewhere = new NodeIdentity("c", 1, GossipAddress.parse("192.0.2.1:7280"));
+
+            NettyPeerPortConnection connection = dialTunnel(open(elsewhere), events);
+            assertThat(take(events)).isEqualTo(called);
+            vertx.runOnContext(ignored -> connection.send(new byte[1], Long.MAX_VALUE));
+
+            assertThat(takeOther(events, called))
+                    .isEqualTo(isAuthenticated ? elsewhere : PeerPortConnectionHandle.End.CLOSED);
+        }
+
+        private NettyPeerPortConnection dialTunnel(PeerPortConnectionManager from, BlockingQueue<Object> events) {
+            GossipAddress target = GossipAddress.parse("127.0.0.1:" + port.number());
+            return get(onLoop(() -> Future.succeededFuture(
+                    from.dial(target, PeerIdentityFrame.Purpose.TUNNEL, new RecordingListener(events)))));
+        }
+
+        @Test
         void closesConnectionWithAnotherProtocol() {
             accepting();
             for (String words : new String[] {"GET / HTTP/1.1\r\n\r\n", "life\0\1x", "what\0\0", "life\0\0"}) {
@@ -320,7 +360,15 @@ class PeerPortConnectionManagerTest {
 
     /** Records the events of a connection. */
     private static final class RecordingListener implements PeerPortConnectionHandle.Listener {
-        final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+        final BlockingQueue<Object> events;
+
+        RecordingListener() {
+            this(new LinkedBlockingQueue<>());
+        }
+
+        RecordingListener(BlockingQueue<Object> events) {
+            this.events = events;
+        }
 
         @Override
         public void identified(NodeIdentity other) {
@@ -339,6 +387,12 @@ class PeerPortConnectionManagerTest {
 
     private static NodeIdentity member(String nodeId, long generation) {
         return new NodeIdentity(nodeId, generation, GossipAddress.parse("127.0.0.1:" + (1_000 + nodeId.charAt(0))));
+    }
+
+    /** Skips the acknowledgements, which repeat the identity of the receiver. */
+    private static Object takeOther(BlockingQueue<Object> events, NodeIdentity receiver) {
+        Object next = take(events);
+        return next.equals(receiver) ? takeOther(events, receiver) : next;
     }
 
     private static <T> T take(BlockingQueue<T> queue) {
