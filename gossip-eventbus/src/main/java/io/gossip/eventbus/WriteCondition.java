@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> immutable.
  *
  * @param generation the member's generation in which the versions were read, unsigned, or null for the current one.
- *     Versions start again in each generation
+ *     Versions start again in each generation. If no versions are listed, the member must have this generation
  * @param versions the versions that the key may have, unsigned, or null for any
  * @param otherVersions the versions that the key must not have, unsigned
  * @see GossipService#onlyIf
@@ -54,7 +54,11 @@ public record WriteCondition(
      * unsigned}
      */
     public boolean holds(long currentGeneration, long currentVersion) {
-        boolean comparable = generation == null || generation == currentGeneration || currentVersion == 0;
+        boolean isCurrent = generation == null || generation == currentGeneration;
+        if (versions == null && otherVersions.isEmpty()) {
+            return isCurrent;
+        }
+        boolean comparable = isCurrent || currentVersion == 0;
         return (versions == null || (comparable && versions.contains(currentVersion)))
                 && !(comparable && otherVersions.contains(currentVersion));
     }

@@ -139,6 +139,20 @@ class GossipServiceTest {
     }
 
     @Test
+    void aGenerationAloneIsACondition() {
+        long generation = Waiting.result(service.snapshot()).self().generation();
+        GossipService earlier = service.onlyIf(new WriteCondition(generation - 1, null, Set.of()));
+        GossipService current = service.onlyIf(new WriteCondition(generation, null, Set.of()));
+
+        assertFails(412, "generation " + generation, earlier.set("k", "1"));
+        Waiting.result(current.set("k", "2"));
+        assertFails(412, "generation " + generation, earlier.set("k", "3"));
+        assertFails(412, "generation " + generation, earlier.delete("k"));
+
+        assertThat(Waiting.result(service.get("k")).value()).isEqualTo("2");
+    }
+
+    @Test
     void conditionAppliesToServiceWrites() {
         GossipService onlyNew = service.onlyIf(WriteCondition.absent());
         Waiting.result(onlyNew.setService("storage", 1, null));

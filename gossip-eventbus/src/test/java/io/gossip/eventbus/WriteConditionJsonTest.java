@@ -21,6 +21,14 @@ class WriteConditionJsonTest {
                 .isEqualTo(new WriteCondition(-1L, Set.of(1L, Long.MIN_VALUE), Set.of(3L, -2L)));
     }
 
+    @Test
+    void aGenerationAloneHoldsOnlyInThatGeneration() {
+        for (long version : new long[] {0, 3}) {
+            assertThat(read("{'if_generation':7}").holds(7, version)).isTrue();
+            assertThat(read("{'if_generation':7}").holds(8, version)).isFalse();
+        }
+    }
+
     private static WriteCondition read(String json) {
         return JsonFieldCodec.condition(new JsonObject(json.replace('\'', '"')));
     }
