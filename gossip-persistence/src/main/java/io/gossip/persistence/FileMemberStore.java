@@ -19,8 +19,8 @@ import java.util.List;
  * unless it has other files or belongs to another user.
  *
  * <p>The store uses a text log instead of a database, because it holds little data and is read only at startup. Each
- * line has its own checksum, so a damaged line does not affect the others, and an operator can read, search and repair
- * the file.
+ * line has its own checksum, and an operator can read, search and repair the file. If a line is damaged, {@link #open}
+ * fails with its number, and leaves the file unchanged. It tolerates a last write that a crash has torn.
  *
  * <p>The store keeps a copy of the persisted state in memory, which shares its strings with the node.
  *
@@ -37,7 +37,7 @@ public final class FileMemberStore implements MemberStore {
      */
     public FileMemberStore(Path directory) {
         this.directory = directory;
-        this.log = new MemberLog(SystemDisk.OWNER_ONLY, System::currentTimeMillis, directory);
+        this.log = new MemberLog(SystemDisk.OWNER_ONLY, System::currentTimeMillis, directory, true);
     }
 
     /** {@return the data directory} */

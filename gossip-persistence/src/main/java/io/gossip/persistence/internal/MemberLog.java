@@ -41,6 +41,7 @@ public final class MemberLog implements MemberStore {
     private final LongSupplier wallMillis;
     private final Path directory;
     private final Path file;
+    private final boolean storesKeys;
     private final StateLogWriter log;
     private final Logger logger = VertxAwareLoggerFactory.of(FileMemberStore.class);
     private @Nullable DataDirectoryLock lock;
@@ -51,8 +52,11 @@ public final class MemberLog implements MemberStore {
      * Creates a store. It does not access the file system until it is opened.
      *
      * @param directory the data directory; {@link #open} creates it if it is missing, provided that its parent exists
+     * @param storesKeys whether the log has the member's keys. Only then does a damaged line prevent the start: a member writes its
+     *     identity and its peers anew
      */
-    public MemberLog(Disk disk, LongSupplier wallMillis, Path directory) {
+    public MemberLog(Disk disk, LongSupplier wallMillis, Path directory, boolean storesKeys) {
+        this.storesKeys = storesKeys;
         this.disk = disk;
         this.wallMillis = wallMillis;
         this.directory = directory;
@@ -241,8 +245,20 @@ public final class MemberLog implements MemberStore {
             throw new IOException(file.getFileName() + " was written by a later version. Run that version again, "
                     + "or use another directory to start without stored state");
         }
+        if (parsed.isDamaged() && storesKeys) {
+            throw new IOException(refusal(parsed));
+        }
         if (parsed.isDamaged()) {
-            backUpDamagedLog(parsed);
+            backUp("line " + parsed.firstDamagedLine() + " is damaged", "Check the disk");
+        } else if (parsed.unwrittenLines() > 0) {
+            backUp(
+                    "some sectors have only zeros, as after a power cut during a write that was not acknowledged",
+                    "No action is needed after a power cut; otherwise, check the disk and this member's keys");
+        } else if (parsed.format() == ParsedStateLog.Format.UNREADABLE) {
+            logger.log(
+                    Level.WARNING,
+                    file + " is empty. Starting without the keys of the last run. If that is not intended, stop the"
+                            + " member and restore the file");
         } else if (parsed.truncatedBytes() > 0) {
             logger.log(
                     Level.WARNING,
@@ -254,19 +270,26 @@ public final class MemberLog implements MemberStore {
         return parsed.image();
     }
 
+    private String refusal(ParsedStateLog parsed) {
+        String line = "line " + parsed.firstDamagedLine() + " of " + file.getFileName();
+        String count = parsed.damagedLines() == 1 ? "" : " (the first of " + parsed.damagedLines() + " damaged lines)";
+        return parsed.format() == ParsedStateLog.Format.UNREADABLE
+                ? line + " is not the header 'gossip-member 1'" + count + ". The file is unchanged. Check the disk."
+                        + " Then restore a backup, or correct that line, or rename the file to start without stored state"
+                : line + " is damaged" + count + ", and skipping it could bring back a deleted key or an old value."
+                        + " The file is unchanged. Check the disk. Then restore a backup, or delete that line to start"
+                        + " without its change, and check this member's keys";
+    }
+
     // Copies the log instead of moving it, because it is the best available data until its replacement is in place. The
     // copy is flushed before the log is replaced.
-    private void backUpDamagedLog(ParsedStateLog parsed) throws IOException {
+    private void backUp(String problem, String remedy) throws IOException {
         Path backup = file.resolveSibling(
                 "member.log.damaged-" + TIMESTAMP.format(Instant.ofEpochMilli(wallMillis.getAsLong())));
         DurableFileOperations.copy(disk, file, backup);
-        String problem = parsed.format() == ParsedStateLog.Format.KNOWN
-                ? parsed.damagedLines() + " lines are damaged. Loading all other lines"
-                : "the header is invalid. Loading all intact lines";
         logger.log(
                 Level.WARNING,
-                file + ": " + problem + ". The damaged file was copied to " + backup
-                        + ". Check the disk and this member's keys, because the changes in damaged lines are lost");
+                file + ": " + problem + ". Loading all intact lines. The file was copied to " + backup + ". " + remedy);
     }
 
     private void compact() throws IOException {

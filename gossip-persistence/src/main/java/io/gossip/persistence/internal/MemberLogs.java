@@ -29,7 +29,7 @@ public final class MemberLogs implements MemberLogProvider {
 
     @Override
     public MemberStore in(Path directory, Environment environment) {
-        return new MemberLog(environment.disk(), environment::currentTimeMillis, directory);
+        return new MemberLog(environment.disk(), environment::currentTimeMillis, directory, false);
     }
 
     @Override

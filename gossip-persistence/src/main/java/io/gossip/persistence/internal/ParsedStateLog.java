@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.persistence.internal;
 
+import io.gossip.persistence.internal.LogLineReader.Line;
 import io.gossip.transport.internal.persistence.MemoryImage;
 import io.gossip.transport.store.MemberRecord;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,13 +15,23 @@ import java.util.Optional;
 /**
  * The records that could be read from a log, and the damage that was found.
  *
+ * <p>A crash can tear only the last write, which was not acknowledged. It cuts that write short, or leaves some of its sectors
+ * unwritten, which then read as zeros. Any other invalid line is damaged, and may have held an acknowledged change.
+ *
  * @param image the state that results from all intact records
  * @param format the format that the first line declares
- * @param damagedLines the number of complete lines that hold no valid record
- * @param truncatedBytes the length of an invalid last line without a line feed, which an interrupted and therefore
- *     unacknowledged write leaves
+ * @param damagedLines the number of damaged lines, including an invalid header
+ * @param firstDamagedLine the number of the first one as an editor shows it, from 1; 0 if there is none
+ * @param unwrittenLines the number of lines with unwritten sectors that further lines follow
+ * @param truncatedBytes the length of an incomplete last line
  */
-record ParsedStateLog(MemoryImage image, Format format, long damagedLines, long truncatedBytes) {
+record ParsedStateLog(
+        MemoryImage image,
+        Format format,
+        long damagedLines,
+        long firstDamagedLine,
+        long unwrittenLines,
+        long truncatedBytes) {
     /** The first line of a log. */
     static final byte[] HEADER = "gossip-member 1\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -33,41 +43,51 @@ record ParsedStateLog(MemoryImage image, Format format, long damagedLines, long 
     private static final byte[] UTF_16_LITTLE = {(byte) 0xff, (byte) 0xfe};
     private static final byte[] UTF_16_BIG = {(byte) 0xfe, (byte) 0xff};
 
-    /** The maximum line length, far above any record. Without it, a file without line feeds could fill the heap. */
-    private static final int MAX_LINE_BYTES = 16 << 20;
-
     /** The format that the first line of a log declares. */
     enum Format {
         /** The format of this release. */
         KNOWN,
         /** The format of a later release. */
         LATER,
-        /** The first line is not a valid header. */
+        /** The file is empty, or its first line is not a valid header. */
         UNREADABLE
     }
 
     static ParsedStateLog of(InputStream file) throws IOException {
-        InputStream in = utf8(new BufferedInputStream(file, 1 << 16));
+        LogLineReader lines = new LogLineReader(utf8(new BufferedInputStream(file, 1 << 16)));
         MemoryImage image = new MemoryImage();
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        nextLine(in, line);
-        Format format = format(line.toString(StandardCharsets.UTF_8));
-        if (format == Format.LATER) {
-            return new ParsedStateLog(image, format, 0, 0);
+        Line header = lines.next();
+        Format format = header == null ? Format.UNREADABLE : format(new String(header.bytes(), StandardCharsets.UTF_8));
+        if (header == null || format == Format.LATER) {
+            return new ParsedStateLog(image, format, 0, 0, 0, 0);
         }
-        long damaged = 0;
+        long damaged = format == Format.KNOWN ? 0 : 1;
+        long firstDamaged = format == Format.KNOWN ? 0 : header.number();
+        long unwritten = 0;
         long truncated = 0;
-        for (boolean isTerminated = true; isTerminated; ) {
-            isTerminated = nextLine(in, line);
-            Optional<MemberRecord> record = RecordLineCodec.read(line.toByteArray());
-            record.ifPresent(image::add); // also without a line feed, which an editor may have removed
-            if (record.isEmpty() && isTerminated) {
-                damaged += line.size() > 0 ? 1 : 0;
-            } else if (record.isEmpty()) {
-                truncated = line.size();
+        boolean isAppended = false; // a compaction is atomic, and ends with the peers
+        Line line = lines.next();
+        while (line != null) {
+            Line next = lines.next();
+            Optional<MemberRecord> record = RecordLineCodec.read(line.bytes());
+            if (record.isPresent()) { // also without a line feed, which an editor may have removed
+                image.add(record.get());
+                isAppended |= record.get() instanceof MemberRecord.PeersKnown;
+            } else if (next == null && isIncomplete(line)) {
+                truncated = line.bytes().length;
+            } else if (isAppended && line.hasUnwrittenSector()) {
+                unwritten++;
+            } else if (damaged++ == 0) {
+                firstDamaged = line.number();
             }
+            line = next;
         }
-        return new ParsedStateLog(image, format, damaged, truncated);
+        return new ParsedStateLog(image, format, damaged, firstDamaged, unwritten, truncated);
+    }
+
+    /** An editor may have added a line feed to an incomplete line, so the end of the JSON counts too. */
+    private static boolean isIncomplete(Line line) {
+        return !line.isTerminated() || line.bytes()[line.bytes().length - 1] != '}';
     }
 
     /** Converts the input to UTF-8 if it starts with a UTF-16 byte order mark, as some Windows editors save it. */
@@ -82,9 +102,9 @@ record ParsedStateLog(MemoryImage image, Format format, long damagedLines, long 
                 : in;
     }
 
-    /** Returns whether the log has damage that an operator should inspect. */
+    /** Returns whether the log has damage that no crash explains. */
     boolean isDamaged() {
-        return format == Format.UNREADABLE || damagedLines > 0;
+        return damagedLines > 0;
     }
 
     private static Format format(String firstLine) {
@@ -93,32 +113,5 @@ record ParsedStateLog(MemoryImage image, Format format, long damagedLines, long 
             return Format.KNOWN;
         }
         return text.matches(MAGIC + "[1-9][0-9]{0,8}") ? Format.LATER : Format.UNREADABLE;
-    }
-
-    /**
-     * Reads a line without its terminator and trailing spaces, and returns {@code false} if the file ends before a
-     * terminator. A line feed and a carriage return both end a line: neither occurs inside the JSON, and CRLF merely
-     * yields an empty line.
-     */
-    private static boolean nextLine(InputStream in, ByteArrayOutputStream line) throws IOException {
-        line.reset();
-        int pendingSpaces = 0;
-        for (int b = in.read(); b >= 0; b = in.read()) {
-            if (b == '\n' || b == '\r') {
-                return true;
-            }
-            if (b == ' ') {
-                pendingSpaces++;
-                continue;
-            }
-            for (; pendingSpaces > 0 && line.size() < MAX_LINE_BYTES; pendingSpaces--) {
-                line.write(' ');
-            }
-            pendingSpaces = 0;
-            if (line.size() < MAX_LINE_BYTES) {
-                line.write(b);
-            }
-        }
-        return false;
     }
 }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.persistence.internal;
 
+import static io.gossip.persistence.internal.LogLineReader.SECTOR_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.persistence.FileMemberStore;
 import io.gossip.transport.internal.persistence.MemoryImage;
@@ -14,8 +16,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,16 +90,16 @@ class CrashRecoveryTest {
             ParsedStateLog parsed = read(damaged(at));
 
             assertThat(parsed.image().memory()).as("damaged at byte " + at).isEqualTo(withoutLinesAt(at));
-            boolean lastLineFeed = at == log.length - 1; // reads like an interrupted write
-            assertThat(parsed.isDamaged()).as("damaged at byte " + at).isEqualTo(!lastLineFeed);
+            boolean lastTwo = at >= log.length - 2; // reads like an interrupted write
+            assertThat(parsed.isDamaged()).as("damaged at byte " + at).isEqualTo(!lastTwo);
         }
     }
 
     @Test
-    void backsUpDamagedLogsButNotTruncatedOnes() throws IOException {
+    void opensTruncatedLogsButNotDamagedOnes() throws IOException {
         Path crashed = Files.createDirectory(directory.resolve("crashed"));
         for (int i = 0; i < 10; i++) {
-            int at = random.between(firstRecordAt() + 1, log.length - 1);
+            int at = random.between(firstRecordAt() + 1, log.length - 3);
             Files.write(crashed.resolve("member.log"), Arrays.copyOf(log, at));
             Files.write(
                     crashed.resolve("member.log.new"), Arrays.copyOf(log, at / 2)); // also an interrupted compaction
@@ -103,10 +107,51 @@ class CrashRecoveryTest {
             assertThat(damagedCopies(crashed)).isEmpty();
 
             Files.write(crashed.resolve("member.log"), damaged(at));
-            assertThat(reopen(crashed)).as("damaged at byte " + at).isEqualTo(withoutLinesAt(at));
-            Path backup = damagedCopies(crashed).get(0);
-            assertThat(Files.readAllBytes(backup)).isEqualTo(damaged(at));
-            Files.delete(backup);
+            long line = 1
+                    + IntStream.range(0, at)
+                            .filter(before -> log[before] == '\n')
+                            .count();
+            assertThatThrownBy(() -> reopen(crashed))
+                    .as("damaged at byte " + at)
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("line " + line + " of member.log");
+            assertThat(crashed.resolve("member.log")).hasBinaryContent(damaged(at));
+            assertThat(damagedCopies(crashed)).isEmpty();
+        }
+    }
+
+    @Test
+    void opensALogWhoseLastWriteLacksAnyOfItsSectors() throws IOException {
+        MemberRecord large = new MemberRecord.KeySet(new MemberMemory.Key("large", "v".repeat(900), Optional.empty()));
+        MemberRecord small = new MemberRecord.KeyGone("large");
+        byte[] write = RecordLineCodec.write(List.of(small, large, small, large, small));
+        int firstSector = log.length / SECTOR_BYTES;
+        int sectors = (log.length + write.length - 1) / SECTOR_BYTES - firstSector + 1;
+        Path crashed = Files.createDirectory(directory.resolve("crashed"));
+
+        for (int written = 0; written < 1 << sectors; written++) {
+            byte[] torn = Arrays.copyOf(log, log.length + write.length);
+            for (int at = log.length; at < torn.length; at++) {
+                boolean isWritten = (written >> (at / SECTOR_BYTES - firstSector) & 1) == 1;
+                torn[at] = isWritten ? write[at - log.length] : 0;
+            }
+            Files.write(crashed.resolve("member.log"), torn);
+
+            assertThat(reopen(crashed).keys()).containsAll(memory(records).keys());
+            for (Path copy : damagedCopies(crashed)) {
+                assertThat(copy).hasBinaryContent(torn);
+                Files.delete(copy);
+            }
+        }
+    }
+
+    @Test
+    void aSingleZeroInsideALineIsNoUnwrittenSector() throws IOException {
+        for (int at = SECTOR_BYTES - 1; at < log.length - 2; at += SECTOR_BYTES) {
+            byte[] bytes = log.clone();
+            bytes[at] = 0;
+
+            assertThat(read(bytes).isDamaged()).as("zero at byte " + at).isEqualTo(log[at - 1] != '\n');
         }
     }
 

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.persistence.FileMemberStore;
+import io.gossip.transport.internal.environment.SystemDisk;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FileMemberStoreTest {
     @TempDir
@@ -213,15 +215,84 @@ class FileMemberStoreTest {
         store().open(); // the failed attempt released the lock
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void aDamagedLinePreventsTheStartUntilItIsDeleted(String newline) throws IOException {
+        FileMemberStore store = store();
+        store.open();
+        store.append(List.of(set("a", "1"), new MemberRecord.KeyGone("a"), set("b", "2")));
+        store.close();
+        String damaged = text(log())
+                .replace("delete", "delEte")
+                .replaceFirst("\n", "\n\n")
+                .replace("\n", newline);
+        Files.writeString(log(), damaged);
+
+        assertThatThrownBy(() -> store().open())
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll(directory().toString(), "line 6 of member.log", "delete that line");
+        assertThat(text(log())).isEqualTo(damaged);
+
+        List<String> lines = new ArrayList<>(damaged.lines().toList());
+        assertThat(lines.remove(6 - 1)).contains("delEte");
+        Files.write(log(), lines);
+        assertThat(store().open().keys()).extracting(MemberMemory.Key::key).containsExactly("a", "b");
+    }
+
     @Test
-    void readsLogWithInvalidHeaderAndTrailingGarbage() throws IOException {
+    void anInvalidHeaderPreventsTheStart() throws IOException {
         Files.createDirectory(directory());
-        byte[] line = RecordLineCodec.write(List.of(set("k", "v")));
-        Files.writeString(log(), "noise\n" + new String(line, UTF_8) + "ffffffff {}\n" + "\u0000".repeat(5_000));
+        String damaged = "noise\n" + new String(RecordLineCodec.write(List.of(set("k", "v"))), UTF_8);
+        Files.writeString(log(), damaged);
 
-        assertThat(store().open().keys()).extracting(MemberMemory.Key::key).containsExactly("k");
+        assertThatThrownBy(() -> store().open()).hasMessageContainingAll("line 1 of member.log", "gossip-member 1");
+        assertThat(text(log())).isEqualTo(damaged);
+    }
 
-        assertThat(damagedCopies()).hasSize(1);
+    @Test
+    void zerosInTheCompactedPartPreventTheStart() throws IOException {
+        FileMemberStore store = store();
+        store.open();
+        store.append(List.of(set("k", "v".repeat(2_000))));
+        store.close();
+        store.open();
+        store.close();
+        byte[] bytes = Files.readAllBytes(log());
+        Arrays.fill(bytes, 512, 1_024, (byte) 0);
+        Files.write(log(), bytes);
+
+        assertThatThrownBy(() -> store().open()).hasMessageContaining("line 2 of member.log");
+    }
+
+    @Test
+    void aLogWithoutKeysIsCopiedAndReadDespiteDamage() throws IOException {
+        Files.createDirectory(directory());
+        byte[] line = RecordLineCodec.write(List.of(new MemberRecord.GenerationUsed(7)));
+        String damaged = "noise\nffffffff {}\n" + new String(line, UTF_8) + "\u0000".repeat(5_000);
+        Files.writeString(log(), damaged);
+
+        MemberLog identity = new MemberLog(SystemDisk.OWNER_ONLY, () -> 0, directory(), false);
+        MemberMemory memory = identity.open();
+        identity.close();
+
+        assertThat(memory.highestGeneration()).contains(new MemberMemory.Generation(7));
+        assertThat(damagedCopies()).containsExactly(damaged);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "\r\n\r\n"})
+    void readsATornEndThatAnEditorHasSaved(String end) throws IOException {
+        FileMemberStore store = store();
+        store.open();
+        store.append(List.of(set("a", "1")));
+        store.close();
+        Files.writeString(log(), text(log()) + "0c6ba66e {\"set\":\"col" + end);
+
+        store.open();
+        store.append(List.of(set("b", "2")));
+        store.close();
+
+        assertThat(store().open().keys()).extracting(MemberMemory.Key::key).containsExactly("a", "b");
     }
 
     @ParameterizedTest

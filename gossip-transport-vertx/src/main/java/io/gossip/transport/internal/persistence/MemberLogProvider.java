@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** The service by which {@code gossip-persistence} supplies its member log. */
 public interface MemberLogProvider {
-    /** {@return a store in a directory, which is not open yet} */
+    /** {@return a store for the identity and the peers in a directory, which is not open yet} */
     MemberStore in(Path directory, Environment environment);
 
     /** {@return whether a store is the member log of a directory} */
