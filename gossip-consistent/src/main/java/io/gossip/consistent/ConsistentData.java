@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent;
 
+import io.gossip.common.internal.serialization.LoadedSessions;
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ConsistentDirectory;
@@ -91,6 +92,7 @@ public final class ConsistentData implements GroupPart {
     private final RaftGroupMember member;
     private final Locks locks;
     private final UnreadableSessions unreadableSessions;
+    private final LoadedSessions loadedSessions = new LoadedSessions();
     private final SingletonGossipAdapter singletons;
     private final SingletonDirectory singletonDirectory;
     private final RaftDirectory directory;
@@ -216,7 +218,7 @@ public final class ConsistentData implements GroupPart {
      * @throws IllegalArgumentException if the name contains an unpaired surrogate or exceeds 500,000 characters
      */
     public <K, V> AsyncMap<K, V> map(String name) {
-        return new RaftMap<>(this, requireValidName(name), unreadableSessions);
+        return new RaftMap<>(this, requireValidName(name), unreadableSessions, loadedSessions);
     }
 
     /**

@@ -3,8 +3,10 @@ package io.gossip.consistent;
 
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.BinaryMap;
+import io.gossip.common.internal.serialization.LoadedSessions;
 import io.gossip.common.internal.serialization.MapKeyValueSerializer;
 import io.gossip.common.internal.serialization.MapValueFormat;
+import io.gossip.common.internal.serialization.SessionSerialization;
 import io.gossip.common.internal.serialization.UnreadableSessions;
 import io.gossip.consistent.internal.state.StateMachineOperation.Clear;
 import io.gossip.consistent.internal.state.StateMachineOperation.Condition;
@@ -23,11 +25,42 @@ import org.jspecify.annotations.Nullable;
 final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implements BinaryMap {
     private final ConsistentData data;
     private final String name;
+    private final LoadedSessions loaded;
 
-    RaftMap(ConsistentData data, String name, UnreadableSessions sessions) {
+    RaftMap(ConsistentData data, String name, UnreadableSessions sessions, LoadedSessions loaded) {
         super(name, MapValueFormat.TEXT, sessions);
         this.data = data;
         this.name = name;
+        this.loaded = loaded;
+    }
+
+    @Override
+    public Future<@Nullable V> get(K key) {
+        return super.get(key).<@Nullable V>map(value -> {
+            loaded.add(name, key, value);
+            return value;
+        });
+    }
+
+    /** vertx-web's store writes a session back after each request. That must not undo a logout, so it only replaces the entry. */
+    @Override
+    public Future<Void> put(K key, V value, long ttlMillis) {
+        if (!loaded.contains(name, key, value)) {
+            return super.put(key, value, ttlMillis).map(stored -> {
+                loaded.add(name, key, value);
+                return stored;
+            });
+        }
+        return validated(() -> putAgain(encodeKey(key), encodeValue(value), ttl(ttlMillis)));
+    }
+
+    private Future<Void> putAgain(String key, String session, long ttlMillis) {
+        if (!SessionSerialization.isStoredSession(key, MapKeyValueSerializer.fromText(session))) {
+            return putEncoded(key, session, ttlMillis);
+        }
+        return data.submit(new Put(Condition.IF_PRESENT, name, key, null, session, ttlMillis), PutResult::isApplied)
+                .compose(isApplied ->
+                        isApplied ? Future.succeededFuture() : Future.failedFuture(SessionSerialization.ended(name)));
     }
 
     @Override

@@ -55,7 +55,8 @@ class ParallelRequestsIT {
 
             assertThat(browse(cluster, WebShop.Store.GENERIC, CONTROL_PAGES))
                     .as("the generic store, which shows that the requests overlap")
-                    .containsKeys(Verdict.LOGOUT_UNDONE, Verdict.CHANGE_LOST);
+                    .containsKeys(Verdict.LOGOUT_KEPT, Verdict.CHANGE_LOST)
+                    .doesNotContainKey(Verdict.LOGOUT_UNDONE);
             assertThat(browse(cluster, WebShop.Store.GOSSIP, PAGES))
                     .containsKeys(Verdict.LOGOUT_KEPT, Verdict.CHANGES_KEPT)
                     .doesNotContainKeys(Verdict.LOGOUT_UNDONE, Verdict.CHANGE_LOST, Verdict.REQUEST_FAILED);

@@ -308,12 +308,16 @@ class SessionStoreTest {
     }
 
     @Test
-    void aSessionThatTheGenericStoreHasRevivedCanEndForGood() {
+    void aSessionThatWasRevivedCanEndForGood() {
         Shop.run(EVENTUAL, shop -> {
             String id = shop.logIn(HOUR);
             Session generic = shop.withGenericStore(1, store -> store.get(id));
             shop.at(0, store -> store.delete(id));
-            shop.withGenericStore(1, store -> store.put(generic));
+            shop.fleet.at( // leaves what the generic store of a member of 0.9.0 writes
+                    shop.member(1),
+                    vertx -> vertx.sharedData()
+                            .getAsyncMap(shop.map)
+                            .compose(map -> map.put(id, "no session").compose(stored -> map.put(id, generic))));
             shop.simulation.network().delay(shop.member(0).host(), Duration.ofMillis(100));
             Future<Void> logout = shop.submit(0, store -> store.delete(id));
             IntStream.range(0, 5).forEach(i -> shop.flush(1, shop.load(1, id).put("change " + i, i)));

@@ -95,7 +95,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     }
 
     @Override
-    public final Future<@Nullable V> get(K key) {
+    public Future<@Nullable V> get(K key) {
         ClassLoader loader = MapKeyValueSerializer.callerClassLoader();
         return validated(() -> getEncoded(lookupKey(key)).compose(encoded -> decode(encoded, loader, true)));
     }
@@ -106,7 +106,7 @@ public abstract class AbstractSerializingMap<K, V, E> implements AsyncMap<K, V> 
     }
 
     @Override
-    public final Future<Void> put(K key, V value, long ttlMillis) {
+    public Future<Void> put(K key, V value, long ttlMillis) {
         return validated(() -> putEncoded(encodeKey(key), encodeValue(value), ttl(ttlMillis)));
     }
 

@@ -1,14 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.common.internal.serialization;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the rules of {@link AbstractSerializingMap} to a session store that serializes single attributes. */
 public final class SessionSerialization {
+    private static final byte[] PREFIX = prefix();
+
     private final String map;
     private final UnreadableSessions unreadable;
 
@@ -20,6 +26,30 @@ public final class SessionSerialization {
     /** {@return the bytes with which the binary form of every web session begins} */
     public static byte[] prefix() {
         return MapKeyValueSerializer.classHeader(UnreadableSessions.SESSION_CLASS);
+    }
+
+    /**
+     * {@return whether an entry is a web session under its own id} That is how a session store writes it, in a map of any name. An
+     * application may also keep sessions under other keys, which it can use again.
+     *
+     * @param key the text form
+     * @param value the binary form
+     */
+    public static boolean isStoredSession(String key, byte[] value) {
+        int id = PREFIX.length + Integer.BYTES;
+        if (value.length < id || !Arrays.equals(value, 0, PREFIX.length, PREFIX, 0, PREFIX.length)) {
+            return false;
+        }
+        int length = ByteBuffer.wrap(value).getInt(PREFIX.length);
+        return length >= 0
+                && length <= value.length - id
+                && key.equals(MapKeyValueSerializer.writeForLookup(new String(value, id, length, UTF_8)));
+    }
+
+    /** {@return the error for a write that would bring an ended session back} */
+    public static IllegalStateException ended(String map) {
+        return new IllegalStateException("Cannot store a session in the shared map '" + map
+                + "': it has ended since it was loaded, as at a logout. Nothing was stored, and no action is needed");
     }
 
     /** {@return the error for an attribute that cannot be serialized, without the application's data} */

@@ -11,6 +11,7 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.StateVersionAckTracker;
 import io.gossip.cluster.internal.vertx.ClusterManagerVertxInternals;
+import io.gossip.common.internal.serialization.SessionSerialization;
 import io.gossip.common.internal.status.GroupPort;
 import io.gossip.common.internal.status.Ports;
 import io.gossip.core.engine.ClusterAccess;
@@ -160,8 +161,26 @@ public final class LocalReplicaMapAccess {
         return this.<byte @Nullable []>write(
                 key,
                 value == null ? 0 : value.length,
-                () -> maps.replica().prepare(key, value, ttlMillis),
+                () -> value == null ? prepareRemoval(key) : preparePut(key, value, ttlMillis),
                 (previous, written) -> previous);
+    }
+
+    /** A session id is never used again, so the removal of a session also beats the writes that have not seen it. */
+    private VersionedMapEntry prepareRemoval(QualifiedMapKey key) {
+        VersionedMapEntry removal = maps.replica().prepare(key, null, 0);
+        VersionedMapEntry current = maps.store().get(key);
+        byte[] value = current == null ? null : current.value();
+        return value != null && SessionSerialization.isStoredSession(key.key(), value)
+                ? removal.asFinal(ReplicatedSessions.DELETED)
+                : removal;
+    }
+
+    /** vertx-web's store writes a session back after each request, also if another request has ended it meanwhile. */
+    private VersionedMapEntry preparePut(QualifiedMapKey key, byte[] value, long ttlMillis) {
+        if (maps.store().isRemoved(key) && SessionSerialization.isStoredSession(key.key(), value)) {
+            throw SessionSerialization.ended(key.map());
+        }
+        return maps.replica().prepare(key, value, ttlMillis);
     }
 
     /**

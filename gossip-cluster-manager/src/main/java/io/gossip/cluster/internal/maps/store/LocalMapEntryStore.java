@@ -118,6 +118,12 @@ public final class LocalMapEntryStore {
         return VersionedMapEntry.finalRankOf(entry == null ? recorded : Math.max(recorded, entry.timestamp()));
     }
 
+    /** {@return whether a key has the tombstone of a removal, or the record of a final one} A value that has expired does not count. */
+    public boolean isRemoved(QualifiedMapKey key) {
+        VersionedMapEntry entry = get(key);
+        return entry == null ? finalRank(key) >= 0 : entry.isRemoval();
+    }
+
     public Bucket bucket(int index) {
         return buckets.get(index);
     }
