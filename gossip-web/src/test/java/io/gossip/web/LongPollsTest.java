@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.internal.discovery.Discovery;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -86,6 +88,37 @@ class LongPollsTest {
 
         assertThat(WebFixture.await(ofOne).bodyAsJsonObject().getString("value"))
                 .isEqualTo("2");
+    }
+
+    @Test
+    void aMemberThatHasNotJoinedTellsPollersNothingAboutTheCluster() {
+        String service = new ServiceInfo("storage", false, 0, "old:1").toJson().encode();
+        web.node.with(
+                member(SELF, MemberState.LIVE, 1, entry("service", service, 1)),
+                member(FakeNode.identity("other", 1, "127.0.0.1:1"), MemberState.LIVE, 1, entry("a", "1", 1)));
+        web.start();
+        Discovery discovery = Discovery.of(web.vertx, new GossipAddresses(GossipAddresses.DEFAULT_PREFIX));
+        List<String> ofCluster = List.of(
+                "/members?on=data",
+                "/api/v1/members?state=live&on=data",
+                "/api/v1/members/other?on=data",
+                "/api/v1/members/other/keys?on=data",
+                "/api/v1/members/other/keys/a?on=data",
+                "/api/v1/owners?service=storage&key=k",
+                "/api/v1/owners?service=storage&key=k&on=data");
+        List<String> ofThisMember = List.of(
+                "/members",
+                "/api/v1/members",
+                "/api/v1/members/self?on=data",
+                "/api/v1/members/self/keys?on=data",
+                "/api/v1/keys?on=data");
+
+        discovery.memberStarts();
+        assertThat(ofCluster).allMatch(uri -> web.get(uri).statusCode() == 503);
+        assertThat(ofThisMember).allMatch(uri -> web.get(uri).statusCode() == 200);
+
+        discovery.viewCompleted();
+        assertThat(ofCluster).allMatch(uri -> web.get(uri).statusCode() == 200);
     }
 
     @Test

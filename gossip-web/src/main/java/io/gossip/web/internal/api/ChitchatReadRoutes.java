@@ -105,11 +105,11 @@ public final class ChitchatReadRoutes {
                 missing -> new CoalescingRenderer<>(
                         vertx, picture -> tag(picture, all), picture -> document(picture, query)));
         if (query.onData()) {
-            reads.respondOnData(
-                    context,
-                    parameters.waitMillis(),
-                    picture -> new DataSelection(
-                            List.of(query, picture), () -> dataTag(picture, query), () -> list.of(picture)));
+            reads.respondOnData(context, parameters.waitMillis(), picture -> {
+                reads.requireCompleteView();
+                return new DataSelection(
+                        List.of(query, picture), () -> dataTag(picture, query), () -> list.of(picture));
+            });
             return;
         }
         reads.respond(

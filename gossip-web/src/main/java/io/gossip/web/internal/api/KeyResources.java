@@ -101,6 +101,7 @@ public final class KeyResources {
             getEntry(context, parameters);
         } else if (parameters.onData()) {
             reads.respondOnData(context, wait, picture -> {
+                nodeId.ifPresent(id -> reads.requireCompleteView(picture, id));
                 MemberPicture member = member(picture, nodeId);
                 return new DataSelection(
                         List.of(query, member),
@@ -134,8 +135,14 @@ public final class KeyResources {
 
     private void getEntry(RoutingContext context, RequestParameters parameters) {
         String key = key(parameters);
-        boolean unused = parameters.onData(); // only validated: the tag of an entry always depends on its data alone
-        reads.respond(context, parameters.waitMillis(), picture -> entry(picture, parameters.get("node_id"), key));
+        boolean onData = parameters.onData(); // the tag of an entry always depends on its data alone
+        Optional<String> nodeId = parameters.get("node_id");
+        reads.respond(context, parameters.waitMillis(), picture -> {
+            if (onData) {
+                nodeId.ifPresent(id -> reads.requireCompleteView(picture, id));
+            }
+            return entry(picture, nodeId, key);
+        });
     }
 
     private static ConditionalLongPollHandler.Selected entry(

@@ -131,13 +131,13 @@ public final class MemberResources {
                 state(parameters.oneOf("state", STATES)), parameters.get("service"), parameters.get("node_id"));
         ListQuery query = new ListQuery(filter, parameters.onData());
         if (query.onData()) {
-            reads.respondOnData(
-                    context,
-                    parameters.waitMillis(),
-                    picture -> new DataSelection(
-                            List.of(filter, picture),
-                            () -> summaries.dataTag(filter, picture),
-                            () -> lists.of(query, picture)));
+            reads.respondOnData(context, parameters.waitMillis(), picture -> {
+                reads.requireCompleteView();
+                return new DataSelection(
+                        List.of(filter, picture),
+                        () -> summaries.dataTag(filter, picture),
+                        () -> lists.of(query, picture));
+            });
             return;
         }
         reads.respond(
@@ -152,6 +152,7 @@ public final class MemberResources {
         String nodeId = parameters.required("node_id");
         if (parameters.onData()) {
             reads.respondOnData(context, parameters.waitMillis(), picture -> {
+                reads.requireCompleteView(picture, nodeId);
                 MemberPicture member = find(picture, nodeId);
                 Supplier<EntityTag> tag =
                         () -> MemberSummaryRenderer.digest(member).tag();

@@ -65,7 +65,8 @@ public final class ServiceKeyOwnersResource {
         });
     }
 
-    private static void requireProvider(ClusterPicture picture, String service) {
+    private void requireProvider(ClusterPicture picture, String service) {
+        reads.requireCompleteView();
         if (picture.providers(service).isEmpty()) {
             throw new HttpProblemException(
                     404,

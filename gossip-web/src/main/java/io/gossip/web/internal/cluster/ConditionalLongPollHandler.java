@@ -2,6 +2,7 @@
 package io.gossip.web.internal.cluster;
 
 import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.EntityTagCondition;
 import io.gossip.web.internal.rendering.FailureResponder;
@@ -44,6 +45,7 @@ public final class ConditionalLongPollHandler {
     private static final CharSequence NO_CACHE = HttpHeaders.createOptimized("no-cache");
 
     private final LocalNodeViewTracker cluster;
+    private final Discovery discovery;
     private final LongPollRegistry longPolls;
     private final SlowClientEvictingBodySender writers;
     private final DataTags dataTags;
@@ -51,12 +53,34 @@ public final class ConditionalLongPollHandler {
     public ConditionalLongPollHandler(
             Vertx vertx,
             LocalNodeViewTracker cluster,
+            Discovery discovery,
             LongPollRegistry longPolls,
             SlowClientEvictingBodySender writers) {
         this.cluster = cluster;
+        this.discovery = discovery;
         this.longPolls = longPolls;
         this.writers = writers;
         dataTags = new DataTags(vertx);
+    }
+
+    /**
+     * Rejects a read whose result a client would take for the state of the cluster, while this member is still joining.
+     *
+     * @throws HttpProblemException 503 before the first complete view
+     */
+    public void requireCompleteView() {
+        if (!discovery.isComplete()) {
+            throw new HttpProblemException(
+                    503,
+                    "this member has no complete view of the cluster yet; retry shortly, and if this persists check its seed nodes");
+        }
+    }
+
+    /** Does the same for a read of one member, unless that is this member. */
+    public void requireCompleteView(ClusterPicture picture, String nodeId) {
+        if (!nodeId.equals(picture.self().nodeId())) {
+            requireCompleteView();
+        }
     }
 
     /** Serves a request whose response includes the seed nodes or the protocol version, which are refreshed first. */

@@ -43,8 +43,8 @@ record Route(String path, Function<JsonObject, Stream<?>> rows, Function<Truth, 
                     json -> Api.objects(json, "services").flatMap(Route::providers),
                     truth -> truth.providers("", "").stream()));
 
-    boolean listsServices() {
-        return path.startsWith("/api/v1/services");
+    boolean needsCompleteView() {
+        return path.startsWith("/api/v1/services") || (path.contains("/members?") && path.contains("on=data"));
     }
 
     private static Route members(String query, Predicate<MemberPicture> filter) {

@@ -295,7 +295,7 @@ final class Site {
                         Checker.LONG_POLLS,
                         route.path(),
                         poller.difference(
-                                route.listsServices() && !isComplete
+                                route.needsCompleteView() && !isComplete
                                         ? Stream.of(Route.UNAVAILABLE)
                                         : route.expected().apply(truth)));
             }
