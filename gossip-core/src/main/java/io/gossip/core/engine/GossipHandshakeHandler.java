@@ -110,7 +110,7 @@ final class GossipHandshakeHandler {
         ResolvedCompactDigest resolved = version == ProtocolVersion.V2 ? outgoing.read(syn.digest()) : null;
         Digest shown = resolved == null ? syn.digest() : resolved.fullEntries();
         boolean isAccepted = guard.syn(shown, resolved, source, nowNanos) == Verdict.ACCEPT;
-        counters.answered |= isAccepted;
+        counters.answered |= isAccepted && mayBeFromPeer(shown);
         membershipUpdater.process(isAccepted ? shown : NOBODY, isAccepted ? resolved : null, source, nowNanos);
         int maxBytes = replyLimit.maxResponseBytes(requestBytes, source, nowNanos);
         List<byte[]> responses = resolved == null
@@ -146,6 +146,13 @@ final class GossipHandshakeHandler {
         } else if (guard.tryProbe(source, nowNanos)) {
             sendSyn(outgoing.probe(version, source), 0, source, nowNanos);
         }
+    }
+
+    /** A node can reach itself at an address that it does not advertise. While it knows nobody, those digests name no other member. */
+    private boolean mayBeFromPeer(Digest digest) {
+        return members.index.size() > 0
+                || digest.size() > 1
+                || (digest.size() == 1 && !digest.identity(0).equals(members.self.identity()));
     }
 
     private static List<byte[]> listOf(byte @Nullable [] datagram) {
@@ -201,7 +208,7 @@ final class GossipHandshakeHandler {
             guard.seedsToJoin(nowNanos).forEach(seed -> join(seed, nowNanos));
             return;
         }
-        counters.answered = true;
+        counters.answered |= mayBeFromPeer(shown);
         if (resolved != null) {
             compactSynAck(synAck, resolved, shown, requestBytes, source, nowNanos);
             return;

@@ -7,6 +7,7 @@ import static io.gossip.explorer.OfferCluster.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.junit.Fault;
@@ -22,6 +23,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a member claims before it has a complete view of the cluster. */
 @Tag("slow")
@@ -72,6 +75,48 @@ class FirstViewTest {
             cluster.simulation.await(discovery(member).whenComplete());
             assertThat(registry(member).providers("a")).hasSize(4);
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMemberThatReachesOnlyItselfHasNoPeer(ProtocolVersion version) {
+        OfferCluster.run(cluster -> {
+            Host seed = cluster.host();
+            Host host = cluster.host();
+            GossipOptions options = withLoopbackSeed(cluster, host);
+            options.getNode().addSeedNode(seed.gossipAddress()).setProtocolVersion(version);
+            Member member = cluster.start(host.startVertx(), options);
+            cluster.sleep(10_000);
+
+            assertThat(isReady(cluster, member)).isFalse();
+            assertThat(cluster.failure(member, vertx -> write(member))).isInstanceOf(ReplyException.class);
+
+            start(cluster, seed);
+            cluster.simulation.await(discovery(member).whenComplete());
+            assertThat(isReady(cluster, member)).isTrue();
+        });
+    }
+
+    @Test
+    void aMemberWhoseOnlySeedIsItsOwnLoopbackRunsAlone() {
+        OfferCluster.run(cluster -> {
+            Host host = cluster.host();
+            Member member = cluster.start(host.startVertx(), withLoopbackSeed(cluster, host));
+
+            cluster.simulation.await(discovery(member).whenComplete());
+
+            assertThat(isReady(cluster, member)).isTrue();
+        });
+    }
+
+    /** Debian resolves the name of the machine to that seed. */
+    private static GossipOptions withLoopbackSeed(OfferCluster cluster, Host host) {
+        GossipOptions options = cluster.options(host);
+        options.getNode()
+                .setListenAddress("0.0.0.0:7280")
+                .setAdvertiseAddress(host.gossipAddress())
+                .setSeedNodes(List.of("127.0.1.1:7280"));
+        return options;
     }
 
     @Test
