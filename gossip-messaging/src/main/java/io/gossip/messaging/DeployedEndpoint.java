@@ -69,10 +69,18 @@ final class DeployedEndpoint<E extends AbstractMessagingEndpoint> {
                         view,
                         security,
                         host -> admit(addresses, host),
+                        gossipHost(addresses),
                         VertxLocalMemberRegistry.streams(vertx, addresses)));
                 endpoint = created;
                 return created.open();
             });
+        }
+
+        private @Nullable String gossipHost(GossipAddresses addresses) {
+            return VertxLocalMemberRegistry.node(vertx, addresses)
+                    .filter(node -> NodeInternals.of(node).hasTcp())
+                    .map(node -> node.listenAddress().host())
+                    .orElse(null);
         }
 
         private Future<Void> admit(GossipAddresses addresses, String host) {

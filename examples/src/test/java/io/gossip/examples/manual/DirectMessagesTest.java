@@ -46,7 +46,7 @@ class DirectMessagesTest {
     void membersOnTwoHostsExchangeMessages(Setup setup) {
         Map<String, MessageNode> nodes = new HashMap<>();
         ManualCluster.of(setup, "server-a", "server-b")
-                .deploy(1, app -> join(app.vertx(), app.address()).onSuccess(node -> nodes.put(app.name(), node)))
+                .deploy(1, app -> join(app.vertx()).onSuccess(node -> nodes.put(app.name(), node)))
                 .check(cluster -> {
                     MessageNode sender = Objects.requireNonNull(nodes.get("server-a"));
                     assertThat(cluster.app("server-a").run(vertx -> send(sender)))
@@ -95,8 +95,9 @@ class DirectMessagesTest {
     @CsvSource({", false, 1", "localhost:0, false, 1", "[::1]:0, false, 1", "a.example:0, false, 0", ", true, 0"})
     void anAddressThatOtherMachinesCannotReachIsReported(@Nullable String advertised, boolean hasProxy, long expected) {
         Simulation.run(1, simulation -> {
-            MessagingOptions options =
-                    new MessagingOptions().setProxies(hasProxy ? List.of("proxy.test:7000") : List.of());
+            MessagingOptions options = new MessagingOptions()
+                    .setListenAddress("127.0.0.1:0")
+                    .setProxies(hasProxy ? List.of("proxy.test:7000") : List.of());
             if (advertised != null) {
                 options.setAdvertiseAddress(advertised);
             }
@@ -105,6 +106,30 @@ class DirectMessagesTest {
                     .call(vertx -> MessageNode.join(vertx, "gossip", options).compose(MessageNode::close)));
 
             assertThat(warnings(simulation, "listenAddress")).isEqualTo(expected);
+        });
+    }
+
+    @Test
+    void aMemberThatListensOnAWildcardAdvertisesTheHostOfItsGossip() {
+        Simulation.run(1, simulation -> {
+            MessageNode a = echo(simulation, start(simulation, "a"), new SimpleMeterRegistry());
+            Host host = simulation.addHost("b");
+            GossipOptions gossip = new GossipOptions();
+            gossip.getNode()
+                    .setNodeId("b")
+                    .setListenAddress("0.0.0.0:7280")
+                    .setAdvertiseAddress(host.gossipAddress())
+                    .setLifeLine(false)
+                    .addSeedNode("a.test:7280");
+            MessageNodeOptions defaults = new MessageNodeOptions(gossip, new MessagingOptions());
+            Member member = host.startVertx();
+            simulation.await(member.ready());
+            MessageNode b = simulation.await(member.call(vertx -> MessageNode.start(vertx, defaults)
+                    .onSuccess(node -> node.incoming().handler(message -> message.reply(message.payload())))));
+            assertTalk(simulation, a, b);
+
+            simulation.await(b.update(MessageNodeOptions.fromJson(defaults.toJson())));
+            assertTalk(simulation, a, b);
         });
     }
 
@@ -127,8 +152,8 @@ class DirectMessagesTest {
         });
     }
 
-    private static Future<MessageNode> join(Vertx vertx, String host) {
-        MessagingOptions options = new MessagingOptions().setCallerContext(true).setListenAddress(host + ":0");
+    private static Future<MessageNode> join(Vertx vertx) {
+        MessagingOptions options = new MessagingOptions().setCallerContext(true);
         return MessageNode.join(vertx, "gossip", options)
                 .onSuccess(messaging -> messaging.incoming().handler(message -> {
                     System.out.println(message.sender().nodeId() + ": " + message.payload());

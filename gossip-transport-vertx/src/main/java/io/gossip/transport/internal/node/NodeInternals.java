@@ -112,6 +112,9 @@ public abstract class NodeInternals {
     /** Returns the facts with which the node started. */
     public abstract NodeStartupInfo startup();
 
+    /** {@return whether members can connect to each other by TCP, at the hosts of their gossip addresses} */
+    public abstract boolean hasTcp();
+
     /** Checks whether a further server of the member may listen at a host, which beyond the loopback needs a secret. */
     public abstract Future<Void> admit(String server, String host);
 
