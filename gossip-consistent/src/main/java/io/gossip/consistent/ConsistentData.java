@@ -248,7 +248,8 @@ public final class ConsistentData implements GroupPart {
      *
      * @param name identifies the lock in the cluster; not null
      * @param timeout how long to wait for other holders and for a quorum. With zero or less, the lock is granted only
-     *     if it is free. However short the timeout is, the group gets 2 s to report whether the lock is free
+     *     if it is free. However short the timeout is, the group gets 2 s to report whether the lock is free. Before
+     *     the bootstrap, the timeout begins up to one lease later
      * @return the lock. Fails with {@link java.util.concurrent.TimeoutException} if others held it until the timeout,
      *     with {@link OverloadedException} if too many requests are waiting, and with {@link IllegalStateException} if
      *     there is no quorum, or if the calling verticle is undeployed while it waits

@@ -16,6 +16,7 @@ import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.internal.table.Pause;
+import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
@@ -239,6 +240,10 @@ final class EngineDriver {
             case CONTACT -> contact(source, null);
             case LOOK_UP -> seeds.refresh();
         }
+    }
+
+    SeedReplies seedReplies() {
+        return engine.readClosed(SeedReplies::of, environment.nanoTime());
     }
 
     List<GossipAddress> seedsWithOtherSecret() {

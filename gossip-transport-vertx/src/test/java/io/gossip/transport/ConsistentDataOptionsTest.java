@@ -24,7 +24,7 @@ class ConsistentDataOptionsTest {
 
         assertThat(options.getZone()).isNull();
         assertThat(options.getLockLease()).hasSeconds(5);
-        assertThat(options.getBootstrapTimeout()).hasSeconds(60);
+        assertThat(options.getBootstrapTimeout()).isEqualTo(GossipNodeOptions.NEVER);
         assertThat(options.getQuorumRecovery()).isEqualTo(QuorumRecovery.SAFE);
         assertThat(options.getQuorumRecoveryTimeout()).hasSeconds(15);
         assertThat(options.getMaxConsistentBytes()).isEqualTo(64L << 20);

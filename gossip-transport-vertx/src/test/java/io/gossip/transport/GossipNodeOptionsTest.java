@@ -84,7 +84,7 @@ class GossipNodeOptionsTest {
             .put("zone", "eu-west-1a")
             .put("lockLeaseMillis", 22_000L)
             .put("singletonMaxBlockedTimeMillis", 24_000L)
-            .put("bootstrapTimeoutMillis", "never")
+            .put("bootstrapTimeoutMillis", 90_000L)
             .put("startHold", "seeds")
             .put("lenientSessions", true)
             .put("exitHandover", true)

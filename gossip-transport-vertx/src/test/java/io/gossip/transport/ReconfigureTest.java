@@ -40,7 +40,7 @@ class ReconfigureTest {
              "liteMember":true,"defaults":"0.6","pauseTimeoutMillis":9000,"nodeLeftDelayMillis":9000,"keepMessages":true,
              "lenientSessions":true,"holdIsolated":true,
              "exitHandover":true,"keepVote":true,"bootstrapWaitMillis":9000,"operationTimeoutMillis":9000,
-             "zone":"a","lockLeaseMillis":9000,"bootstrapTimeoutMillis":"never","quorumRecovery":"available",
+             "zone":"a","lockLeaseMillis":9000,"bootstrapTimeoutMillis":90000,"quorumRecovery":"available",
              "consistentDataDir":"data","existingGroup":true,"backupDownload":true,
              "quorumRecoveryTimeoutMillis":9000,"singletonMaxBlockedTimeMillis":9000,"maxConsistentBytes":3000000,
              "trustedSigners":["bc44cbbd6d2e5db0db5d7b7852e7deb8338c208e345489cb88394ac4bb7a91d5"]}

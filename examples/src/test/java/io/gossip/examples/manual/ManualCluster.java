@@ -139,6 +139,9 @@ public final class ManualCluster {
                 List<Host> hosts = names.stream().map(simulation::addHost).toList();
                 simulation.nameServer().put("members.test", () -> hosts);
                 start(hosts);
+                if (setup == Setup.MANAGER) {
+                    simulation.sleep(GossipNodeOptions.DEFAULT_LOCK_LEASE); // the first Raft group waits for it
+                }
                 verify(promises);
                 for (String name : names) {
                     if (name.equals(names.get(names.size() - 1))) {

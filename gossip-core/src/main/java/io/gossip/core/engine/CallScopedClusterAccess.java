@@ -12,6 +12,7 @@ import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.table.Copies;
+import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.core.state.AppliedDelta;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
@@ -27,7 +28,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link ClusterAccess} for one function call, at one point in time. */
-final class CallScopedClusterAccess implements ClusterAccess, Copies.Source {
+final class CallScopedClusterAccess implements ClusterAccess, Copies.Source, SeedReplies.Source {
     private final MemberLifecycleRegistry members;
     private final LocalStateWriter localState;
     private final GossipRoundRunner rounds;
@@ -241,6 +242,11 @@ final class CallScopedClusterAccess implements ClusterAccess, Copies.Source {
     @Override
     public Copies copies() {
         return members.transfers;
+    }
+
+    @Override
+    public SeedReplies seedReplies() {
+        return members.seedReplies;
     }
 
     @Override

@@ -87,6 +87,7 @@ final class GossipHandshakeHandler {
         } else if (message instanceof Message.BadCluster) {
             counters.received(DatagramType.BAD_CLUSTER, requestBytes);
             counters.increment(EngineCounter.BAD_CLUSTERS);
+            members.seedReplies.rejected(source);
             reportOtherCluster(
                     source,
                     source + " rejected this node's cluster id '"
@@ -209,6 +210,9 @@ final class GossipHandshakeHandler {
             return;
         }
         counters.answered |= mayBeFromPeer(shown);
+        if (members.trust.isSeed(source)) {
+            members.seedReplies.replied(source, nowNanos);
+        }
         if (resolved != null) {
             compactSynAck(synAck, resolved, shown, requestBytes, source, nowNanos);
             return;

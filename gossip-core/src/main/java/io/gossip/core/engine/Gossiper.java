@@ -188,6 +188,7 @@ public final class Gossiper {
             push.roundBegins();
             exchange.roundBegins();
             members.transfers.roundBegins();
+            members.seedReplies.roundBegins(nowNanos);
             verification.roundBegins(nowNanos);
             rounds.run(nowNanos);
             readAhead.roundBegins(nowNanos);

@@ -162,7 +162,7 @@ class AddressReuseTest {
             awaitCluster(simulation, shop1, shop2, ending);
             List<String> atPredecessor = consume(simulation, ending);
             assertThat(count(simulation, shop1)).isEqualTo(1);
-            simulation.sleep(Duration.ofMillis(9_500));
+            simulation.sleep(Duration.ofMillis(5_700));
             publish(simulation, shop1);
             assertThat(atPredecessor).hasSize(1);
 

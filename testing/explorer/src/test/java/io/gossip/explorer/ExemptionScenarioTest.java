@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ExemptionScenarioTest {
     private static Scenario durable(Seeds seeds) {
-        return Scenario.of(1, 3, seeds).with(Trait.DISKS).startAll().sleep(6_000);
+        return Scenario.of(1, 3, seeds).with(Trait.DISKS).startAll().sleep(9_800);
     }
 
     private static void assertResumesByItself(Scenario scenario) {
@@ -277,7 +277,7 @@ class ExemptionScenarioTest {
                 .with(Trait.DISKS)
                 .with(Trait.DEFAULTS_0_6)
                 .startAll()
-                .sleep(500)
+                .sleep(4_300)
                 .powerOff(3)
                 .sleep(10_000);
     }
@@ -288,10 +288,10 @@ class ExemptionScenarioTest {
         Scenario scenario = Scenario.of(1700183, 2, Seeds.FIRST)
                 .with(Trait.LATE_SPARES)
                 .with(Trait.FULL_WORKLOAD)
-                .delay(2, 74, 9_490)
+                .delay(2, 74, 13_290)
                 .startAll()
                 .start(903)
-                .sleep(1_949)
+                .sleep(5_500)
                 .isolate(1, 27_755)
                 .sleep(1_076)
                 .stop(2)
@@ -432,11 +432,8 @@ class ExemptionScenarioTest {
     }
 
     @Test
-    void sparesThatStartBeforeTheFirstBootstrapFormASecondGroupAfterTheirTimeout() {
-        Scenario scenario = sparesBehindPartition(70_000);
-
-        assertThat(Runner.run(scenario).history().groups.size()).isGreaterThan(1);
-        assertThat(passes(scenario.with(Trait.LATE_SPARES), Checker.SUCCESSION).history().groups)
+    void sparesThatStartBeforeTheFirstBootstrapFormNoSecondGroupAfterAMinute() {
+        assertThat(passes(sparesBehindPartition(70_000), Checker.SUCCESSION).history().groups)
                 .hasSize(1);
     }
 }

@@ -71,7 +71,7 @@ class ExploreTest {
         Summary summary = new Summary();
 
         summary.add(Report.of(
-                Scenario.of(1, 2, Seeds.ALL).startAll().sleep(5_000).kill(1).kill(2)));
+                Scenario.of(1, 2, Seeds.ALL).startAll().sleep(9_000).kill(1).kill(2)));
 
         assertThat(summary.toString())
                 .containsPattern("LOST_CONSISTENT_DATA: NO_COPY_SURVIVED +- +[0-9]+ in 1\n")

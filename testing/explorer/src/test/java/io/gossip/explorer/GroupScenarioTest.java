@@ -5,13 +5,11 @@ import static io.gossip.explorer.Expect.passes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
-import io.gossip.explorer.check.Exemptions;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
-import io.gossip.transport.StartHold;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -78,7 +76,7 @@ class GroupScenarioTest {
     }
 
     @Test
-    void membersThatStartBehindAPartitionBootstrapARivalOnlyIfTheirSettingsAllowIt() {
+    void membersThatStartBehindAPartitionBootstrapNoRival() {
         Scenario scenario = cluster(3, Seeds.NAME)
                 .withRandomSeed(7700901)
                 .isolatePair(4, 5, 90_000)
@@ -86,16 +84,7 @@ class GroupScenarioTest {
                 .start(5)
                 .sleep(90_000);
 
-        Outcome outcome = passes(scenario, Checker.SUCCESSION);
-        assertThat(outcome.exemptions()).contains(Exemptions.Reason.FORCED_BOOTSTRAP);
-
-        // The same run would be wrong for members that were told to wait for their seed nodes.
-        History history = outcome.history();
-        history.lives.forEach(life -> life.options.setStartHold(StartHold.SEEDS));
-        assertThat(List.of(Checker.JOIN, Checker.SUCCESSION, Checker.EXCLUSION, Checker.LINEARIZABILITY))
-                .noneMatch(checker -> checker.check(history, new Exemptions(history))
-                        .violations()
-                        .isEmpty());
+        assertThat(passes(scenario, Checker.LINEARIZABILITY).history().groups).hasSize(1);
     }
 
     @Test

@@ -308,6 +308,7 @@ class LiteMemberTest {
         Fleet.run(1, fleet -> {
             fleet.options.setConsistentDataDir("/data").setLockLease(ofSeconds(20));
             fleet.start(3, 1);
+            fleet.increment(fleet.data.get(0)); // waits for the bootstrap
             Path backup = fleet.at(
                     fleet.data.get(0), vertx -> ConsistentData.of(vertx).backup());
             GossipLock held = fleet.at(fleet.workers.get(0), LiteMemberTest::lock);

@@ -12,16 +12,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how long a bootstrap or a hold waits for the keys that would name a member's group, given the state of its {@link Copy}.
+ * Tells a bootstrap or a hold whose keys, which may name a group, it must wait for.
  *
- * <p>One heartbeat makes a member live, but its keys take further round trips, and arrive in parts. A Rust member may have no keys,
- * and a member that has left its group has no group key, so each wait has a limit.
+ * <p>One heartbeat makes a member live, but its keys take further round trips, and arrive in parts. A live member whose keys are
+ * known to be missing is waited for without a limit. Only a wait for keys that may not exist has one: a Rust member may have no
+ * keys, and a member that has left its group has no group key.
  */
 public final class PendingKeys {
-    /** The wait if nothing shows that the member has further keys. */
+    /** The wait if nothing shows that the member has further keys, or if it is known only from others. */
     private static final long SHORT_WAIT_MILLIS = 3_000;
 
-    /** The wait for the expected keys of a live member. It only bounds a delay: the caller then goes on without them. */
+    /** The wait for a live member whose copy lacks an expected key, although it seems complete. A relay that was behind causes that too. */
     private static final long LONG_WAIT_MILLIS = 30_000;
 
     private PendingKeys() {}
@@ -48,24 +49,15 @@ public final class PendingKeys {
         if (!hasGroup && member.hasCapabilities()) {
             return false;
         }
-        boolean areExpected = hasGroup || isBehind(member);
+        Copy copy = member.copy();
+        boolean isCutShort = hasGroup && copy == Copy.TRUNCATED;
+        if (member.isLive() && (copy.lacksFirstKeys() || copy.isRefilling() || isCutShort)) {
+            return true;
+        }
+        // A node announces its port just after its first capabilities. A voter rewrites those, so they arrive later.
+        boolean areExpected =
+                hasGroup || member.announces(ReservedKeys.LIFE_LINE) || member.announces(ReservedKeys.PEER_PORT);
         long limitMillis = areExpected && member.isLive() ? LONG_WAIT_MILLIS : SHORT_WAIT_MILLIS;
         return nowNanos - member.changedAtNanos() < TimeUnit.MILLISECONDS.toNanos(limitMillis);
-    }
-
-    /**
-     * Judges a member without capabilities. A node announces its port once, just after its first capabilities. A voter rewrites
-     * those, so they arrive after the port, even if a relay that was behind has made the copy look whole.
-     *
-     * <p>Otherwise a first transfer counts only until its first key, because a Rust member must not delay a bootstrap for long. A node
-     * whose initial and restored keys, which precede its port, are still arriving looks the same. That is a known limit.
-     */
-    private static boolean isBehind(Member member) {
-        Copy copy = member.copy();
-        return member.announces(ReservedKeys.LIFE_LINE)
-                || member.announces(ReservedKeys.PEER_PORT)
-                || copy.isRefilling()
-                || copy == Copy.UNANSWERED
-                || (copy == Copy.FILLING && !member.hasSentKeys());
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
@@ -12,20 +13,26 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Answers whether anybody else is there, for a member that joins, bootstraps a group or leaves. It reads the member table and has
- * no state of its own. {@link SeedProbe} asks the addresses that are silent.
+ * Answers whether anybody else is there, for a member that joins, bootstraps a group or leaves. It reads the member table and the
+ * replies of the seed addresses, and has no state of its own. {@link SeedProbe} asks the addresses that are silent.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
 public final class Presence {
-    private final MemberTable members;
+    /** The time that a member gets to become live, after a reply has introduced it. */
+    private static final long INTRODUCTION_NANOS = 1_000_000_000L;
 
-    public Presence(MemberTable members) {
+    private final MemberTable members;
+    private final SeedReplies replies;
+
+    public Presence(MemberTable members, SeedReplies replies) {
         this.members = members;
+        this.replies = replies;
     }
 
     public static Presence of(GossipNode node) {
-        return new Presence(NodeInternals.of(node).members());
+        NodeInternals internals = NodeInternals.of(node);
+        return new Presence(internals.members(), internals.seedReplies());
     }
 
     /** {@return whether no other member is live} Lite members do not count, because they have no data. */
@@ -67,6 +74,24 @@ public final class Presence {
     /** {@return those of the addresses that no live member has} */
     public List<GossipAddress> silent(List<GossipAddress> addresses) {
         return addresses.stream().filter(address -> !isLiveAt(address)).toList();
+    }
+
+    /**
+     * {@return those of the seed addresses that do not answer} An address answers if a live member has it, or if it replies, as a
+     * load balancer or a NAT address does. A caller that waits must keep contacting the {@linkplain #silent silent} ones.
+     */
+    public List<GossipAddress> unanswered(List<GossipAddress> seeds) {
+        return silent(seeds).stream().filter(seed -> !isForwarded(seed)).toList();
+    }
+
+    /** A reply must not count before the members behind it are live, nor after the member that sent it has ended. */
+    private boolean isForwarded(GossipAddress seed) {
+        return replies.lastNanos(seed).stream()
+                .anyMatch(replyNanos -> members.others(true)
+                        .filter(member -> !member.isLive())
+                        .filter(member -> member.isLiveOrJoining()
+                                || member.identity().gossipAddress().equals(seed))
+                        .allMatch(member -> replyNanos - member.changedAtNanos() >= INTRODUCTION_NANOS));
     }
 
     /** {@return the addresses of the live members, including this one} */

@@ -59,9 +59,13 @@ public final class SeedProbe {
         return !silent.isEmpty();
     }
 
-    /** Starts a handshake with the first few of these seed nodes that are silent. */
+    /** Starts a handshake with the first few of these seed nodes that do not answer, and with all that answer only by their replies. */
     public void contactSilent(List<GossipAddress> seeds) {
-        presence.silent(seeds).stream().limit(MAX_PROBED_SEEDS).forEach(this::contact);
+        List<GossipAddress> unanswered = presence.unanswered(seeds);
+        unanswered.stream().limit(MAX_PROBED_SEEDS).forEach(this::contact);
+        presence.silent(seeds).stream()
+                .filter(seed -> !unanswered.contains(seed))
+                .forEach(this::contact);
     }
 
     /** Starts a handshake with a seed node. */
@@ -83,14 +87,20 @@ public final class SeedProbe {
     }
 
     /**
-     * Ends the port tests, and returns the silent seed nodes that a partition may hide. The loopback has no partitions, and a
-     * dual-stack name lists each member twice.
+     * Ends the port tests, and returns the {@linkplain Presence#unanswered unanswered} seed nodes that a partition may hide. The
+     * loopback has no partitions, and a dual-stack name lists each member twice.
      */
     public List<GossipAddress> mayBeCutOff(ClusterAccess access) {
-        List<GossipAddress> withoutMember = presence.silent(access.seedAddresses());
+        return mayBeCutOff(access, !presence.isAlone()); // a load balancer may lead this member back to itself
+    }
+
+    /** Does the same, but without {@code countsReplies}, only a live member answers for an address. */
+    public List<GossipAddress> mayBeCutOff(ClusterAccess access, boolean countsReplies) {
+        List<GossipAddress> seeds = access.seedAddresses();
+        List<GossipAddress> unanswered = countsReplies ? presence.unanswered(seeds) : presence.silent(seeds);
         refused.addAll(finishPortTests());
-        refused.retainAll(withoutMember);
-        return withoutMember.stream()
+        refused.retainAll(unanswered);
+        return unanswered.stream()
                 .filter(seed -> seed.ip().length == node.self().gossipAddress().ip().length)
                 .filter(seed -> !ip(seed).isLoopbackAddress() && !refused.contains(seed))
                 .toList();

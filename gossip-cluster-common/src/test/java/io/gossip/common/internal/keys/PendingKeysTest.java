@@ -24,24 +24,26 @@ class PendingKeysTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # state, keys,                       copy,       seconds
+            # state, keys,                       copy,       seconds of 100
             live,    zone=a,                     WHOLE,       3
-            live,    zone=a,                     REFILLING,  30
+            live,    zone=a,                     REFILLING, 100
             live,    can=resume,                 WHOLE,       0
             live,    can=resume,                 REFILLING,   0
-            live,    zone=a,                     UNANSWERED, 30
-            live,    '',                         FILLING,    30
+            live,    zone=a,                     UNANSWERED, 100
+            live,    '',                         FILLING,   100
             live,    '',                         WHOLE,       3
-            live,    zone=a,                     FILLING,     3
+            live,    zone=a,                     FILLING,   100
             live,    protocol=1,                 WHOLE,       3
-            live,    life-line=1,                FILLING,    30
+            live,    life-line=1,                FILLING,   100
             live,    life-line=1,                WHOLE,      30
             live,    peer-port=1,                WHOLE,      30
             live,    life-line=1 can=push,       FILLING,     0
             live,    can=resume,                 FILLING,     0
-            live,    zone=a,            FILLING_AFTER_RESET, 30
+            live,    zone=a,            FILLING_AFTER_RESET, 100
             live,    can=push,                   REFILLING,   0
             live,    can=raft-v2,                WHOLE,      30
+            live,    can=raft-v2,                FILLING,   100
+            live,    can=raft-v2,                TRUNCATED, 100
             live,    can=raft-v2 group=1,        REFILLING,   0
             live,    can=raft-v2 group-client=1, REFILLING,   0
             listed,  zone=a,                     REFILLING,   3

@@ -21,6 +21,9 @@ public final class RaftFailureMessages {
                     + " group was restarted. The operation may or may not have been applied, so retry it only"
                     + " if it is idempotent";
     private static final String NOT_BOOTSTRAPPED = "the Raft group is not bootstrapped yet: ";
+    public static final String BOOTSTRAP_SETTLING = NOT_BOOTSTRAPPED
+            + "this member or its seed nodes have just started, and members of an earlier group may still hold locks."
+            + " Wait for one lock-lease";
     private static final String OTHER_GROUP =
             ". The other group's logs stay in any consistent-data-dir, but data that is only in memory is lost";
     private static final String QUORUM_LOST =
@@ -172,8 +175,10 @@ public final class RaftFailureMessages {
 
     public static String bootstrapDelayed(String obstacle) {
         return NOT_BOOTSTRAPPED + obstacle
-                + ". The bootstrap waits until bootstrap-timeout, and while start-hold lasts."
-                + " Check the network and the seed nodes";
+                + ". A group may be running there, so the bootstrap waits. Check the network, cluster-id and the secret,"
+                + " start or remove the seed nodes that do not run, and stop other members that cannot be reached."
+                + " If you are sure that no group is running,"
+                + " 'gossip group restart --url URL --node ID --allow-empty' creates an empty one";
     }
 
     public static String twoGroups(String one, String other) {

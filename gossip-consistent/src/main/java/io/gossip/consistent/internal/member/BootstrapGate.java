@@ -24,17 +24,22 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@link Answer.Fail} if this member's disk may hide a group, if {@code existing-group} says that there is one, or if it has
  *       heard of one whose voters keep their votes, and so outlives their processes. No timeout changes that.
- *   <li>{@link Answer.Wait} while there are signs of a group that it cannot reach, or the keys of a member have not arrived. A seed
- *       list may also name hosts that no longer exist, so the wait ends at {@code bootstrap-timeout}, but not while
- *       {@code start-hold} holds the member.
+ *   <li>{@link Answer.Wait} while there are signs of a group that it cannot reach, or the keys of a member have not arrived. Time
+ *       proves nothing about a silent seed node, so only an explicit {@code bootstrap-timeout} ends the wait, and not while
+ *       {@code start-hold} holds the member. Beyond the loopback, the wait lasts for one lease after the last sign, because a
+ *       member that is cut off may still hold the locks of a group that has just ended.
  *   <li>{@link Answer.Proceed} otherwise. The member then accepts proposals, and {@link #mayPropose} tells when it makes its own.
  * </ul>
  *
  * <p>A member that has seen a live member announce a group has joined it, and never asks the gate, even if that group has stalled.
  *
- * <p>With {@code expectedMembers=1}, the member that bootstraps has no seed nodes to ask. It waits to be contacted instead.
+ * <p>With {@code expectedMembers=1}, the member that bootstraps has no seed nodes to ask. It waits to be contacted instead, and beyond
+ * the loopback for one lease from its start.
  */
 final class BootstrapGate {
+    /** The wait that ends by itself, because nothing suggests another group any more. */
+    static final Answer SETTLING = new Answer.Wait(RaftFailureMessages.BOOTSTRAP_SETTLING);
+
     /**
      * The wait of a member that bootstraps alone if gossip mentions a group, so that its members can be seen to be live. Members
      * that are slower count as partitioned, against which only a higher {@code expected-members} protects.
@@ -52,6 +57,8 @@ final class BootstrapGate {
      * data and then never bootstraps, so its turn ends after this time.
      */
     private static final long TURN_MILLIS = 10_000;
+
+    private static final int MAX_LISTED = 10;
 
     /**
      * The inputs of the gate's decision.
@@ -76,6 +83,9 @@ final class BootstrapGate {
     /** Gossip forgets the voters that have ended, but their directories last. */
     private @Nullable String keptGroup;
 
+    /** The last time at which an earlier group may have been running. */
+    private long lastSignMillis;
+
     private int lowerPorts;
     private long turnsSinceMillis;
 
@@ -90,6 +100,9 @@ final class BootstrapGate {
         List<String> live = seeds == null ? List.of() : seeds.live();
         listedSinceMillis.keySet().retainAll(live);
         live.forEach(seed -> listedSinceMillis.putIfAbsent(seed, nowMillis));
+        if (!isSolo() && unreachable(facts.signs, facts.members) != null) {
+            lastSignMillis = nowMillis;
+        }
         if (facts.signs.lowerPorts() != lowerPorts) { // otherwise two turns could end together
             lowerPorts = facts.signs.lowerPorts();
             turnsSinceMillis = nowMillis;
@@ -111,8 +124,31 @@ final class BootstrapGate {
             return new Answer.Fail(refusal("voters with keep-vote have stored the group " + Explanation.name(kept)));
         }
         boolean isPatient = nowMillis < settings.bootstrapTimeoutMillis() || facts.isStartHeld;
-        String doubt = isPatient ? doubt(facts, nowMillis) : null;
-        return doubt == null ? Answer.PROCEED : new Answer.Wait(RaftFailureMessages.bootstrapDelayed(doubt));
+        String doubt = isPatient ? doubt(facts) : null;
+        if (doubt != null) {
+            return new Answer.Wait(RaftFailureMessages.bootstrapDelayed(doubt));
+        }
+        return isPatient && isTooEarly(facts.signs, nowMillis) ? SETTLING : Answer.PROCEED;
+    }
+
+    /** {@return how long the seed nodes must have answered} The loopback has no partitions, so a holder is never cut off there. */
+    long leaseWaitMillis(GroupSigns signs) {
+        return signs.isOnLoopback() ? 0 : settings.leaseMillis();
+    }
+
+    private boolean isTooEarly(GroupSigns signs, long nowMillis) {
+        return nowMillis - lastSignMillis < leaseWaitMillis(signs) || !(isSolo() || haveBeenFound(signs, nowMillis));
+    }
+
+    /** {@return whether running members have had the time to contact the seed nodes} */
+    private boolean haveBeenFound(GroupSigns signs, long nowMillis) {
+        GroupSigns.Seeds seeds = signs.seeds();
+        if (seeds == null || seeds.live().isEmpty()) {
+            return nowMillis >= FOUND_MILLIS || !signs.hasFixedPort();
+        }
+        return seeds.hasOldNeighbor()
+                || seeds.live().stream()
+                        .anyMatch(seed -> nowMillis - listedSinceMillis.getOrDefault(seed, nowMillis) >= FOUND_MILLIS);
     }
 
     /** {@return whether this member may also propose one} */
@@ -126,40 +162,38 @@ final class BootstrapGate {
 
     /** {@return a clause that says why an unreachable group may exist, or null if nothing suggests one} It ignores the timeout. */
     @Nullable
-    String doubt(Facts facts, long nowMillis) {
+    String doubt(Facts facts) {
         GroupSigns signs = facts.signs;
-        String doubt = isSolo() ? null : unreachable(signs, facts.members, nowMillis);
+        String doubt = isSolo() ? null : unreachable(signs, facts.members);
         return doubt != null || signs.pending().isEmpty()
                 ? doubt
-                : "the keys of the members at " + signs.pending() + " have not arrived";
+                : "the keys of the members at " + listed(signs.pending()) + " have not arrived";
     }
 
-    private @Nullable String unreachable(GroupSigns signs, int live, long nowMillis) {
+    private @Nullable String unreachable(GroupSigns signs, int live) {
         GroupSigns.Seeds seeds = signs.seeds();
-        if (signs.isAnnounced()) {
-            return "gossip reports an existing group whose members are unreachable";
+        if (!signs.announcers().isEmpty()) {
+            return "gossip reports an existing group whose members at " + listed(signs.announcers())
+                    + " are unreachable";
         }
         // There are two majorities, and the other may have bootstrapped since its last keys arrived.
-        if (Math.min(live, signs.outOfReach()) > settings.expectedMembers() / 2) {
-            return "gossip reports " + signs.outOfReach() + " unreachable members, which are enough for a group";
+        if (Math.min(live, signs.outOfReach().size()) > settings.expectedMembers() / 2) {
+            return "gossip reports unreachable members at " + listed(signs.outOfReach())
+                    + ", which are enough for a group";
         }
         if (seeds == null) {
             return "the seed nodes have not been checked yet";
         }
         // A partition may include the name server, and a pod that is not ready has no DNS record.
         if (!seeds.unresolved().isEmpty()) {
-            return "the names of the seed nodes " + seeds.unresolved() + " do not resolve";
+            return "no addresses are known for " + listed(seeds.unresolved());
         }
-        boolean haveBeenFound = seeds.live().isEmpty()
-                ? nowMillis >= FOUND_MILLIS || !signs.hasFixedPort()
-                : seeds.hasOldNeighbor()
-                        || seeds.live().stream()
-                                .anyMatch(seed ->
-                                        nowMillis - listedSinceMillis.getOrDefault(seed, nowMillis) >= FOUND_MILLIS);
-        if (!haveBeenFound) {
-            return "the seed nodes have just started, and running members may not have found them yet";
-        }
-        return seeds.silent().isEmpty() ? null : "the seed nodes " + seeds.silent() + " do not respond";
+        return seeds.silent().isEmpty() ? null : "the seed nodes " + listed(seeds.silent()) + " do not respond";
+    }
+
+    private static String listed(List<String> names) {
+        return names.stream().distinct().limit(MAX_LISTED).toList()
+                + (names.stream().distinct().count() > MAX_LISTED ? " and others" : "");
     }
 
     private @Nullable String keptGroup(Facts facts) {
@@ -182,6 +216,7 @@ final class BootstrapGate {
         long skippedMillis = signs.hasFixedPort() ? 0 : DISCOVERY_MILLIS;
         long waitedMillis = signs.lowerPorts() == lowerPorts ? nowMillis - turnsSinceMillis : 0;
         return waitedMillis < signs.lowerPorts() * TURN_MILLIS
-                || skippedMillis + nowMillis < (signs.isAnnounced() ? EXTENDED_DISCOVERY_MILLIS : DISCOVERY_MILLIS);
+                || skippedMillis + nowMillis
+                        < (signs.announcers().isEmpty() ? DISCOVERY_MILLIS : EXTENDED_DISCOVERY_MILLIS);
     }
 }

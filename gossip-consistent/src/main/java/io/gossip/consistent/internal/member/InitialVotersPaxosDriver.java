@@ -94,7 +94,7 @@ final class InitialVotersPaxosDriver {
         if (!(gate.answer(facts, now) instanceof Answer.Proceed)) {
             return null;
         }
-        String ignored = gate.doubt(facts, now);
+        String ignored = gate.doubt(facts);
         if (ignored != null && !hasWarned) {
             hasWarned = true;
             warnOfTimeout(ignored);
@@ -133,14 +133,20 @@ final class InitialVotersPaxosDriver {
                 + " Repair the network, and if 'gossip group status' then reports two groups, run"
                 + " 'gossip group restart --node ID' at a voter of the one whose data you want to keep, with"
                 + " that voter's node id."
-                + " Remove seed nodes that no longer exist to avoid this wait");
+                + " To rule this out, remove bootstrap-timeout, and the seed nodes that no longer exist");
     }
 
-    /** {@return why an operation has failed without a group} The remedy of a refusal can discard data, so only the status has it. */
+    /** {@return the time by which a bootstrap follows the last answer of a seed node} */
+    long leaseWaitMillis() {
+        return gate.leaseWaitMillis(environment.groupSigns());
+    }
+
+    /** {@return why an operation has failed without a group} The gate's remedies can discard data, so only the status has them. */
     String describeFailure() {
-        return gate.answer(facts(), runningMillis.getAsLong()) instanceof Answer.Fail refusal
-                ? RaftFailureMessages.withoutRemedy(refusal.reason())
-                : describeWait();
+        Answer answer = gate.answer(facts(), runningMillis.getAsLong());
+        return answer instanceof Answer.Proceed || answer.equals(BootstrapGate.SETTLING)
+                ? describeWait()
+                : RaftFailureMessages.withoutRemedy(describeWait());
     }
 
     /** {@return why the group has not been bootstrapped yet} */
@@ -149,7 +155,9 @@ final class InitialVotersPaxosDriver {
         if (answer instanceof Answer.Fail refusal) {
             return refusal.reason();
         }
-        return answer instanceof Answer.Wait wait
+        boolean lacksOnlyMembers =
+                answer.equals(BootstrapGate.SETTLING) && liveMembers <= settings.expectedMembers() / 2;
+        return answer instanceof Answer.Wait wait && !lacksOnlyMembers
                 ? wait.reason()
                 : RaftFailureMessages.awaitingMembers(liveMembers, settings.expectedMembers());
     }

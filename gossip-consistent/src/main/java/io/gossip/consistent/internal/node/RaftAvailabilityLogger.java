@@ -42,6 +42,8 @@ final class RaftAvailabilityLogger {
             }
             availableNanos = nowNanos;
             loggedReason = null;
+        } else if (reason.equals(RaftFailureMessages.BOOTSTRAP_SETTLING)) {
+            availableNanos = nowNanos; // every first start has this wait
         } else if (!reason.equals(loggedReason) && (status.isSplit() || nowNanos - availableNanos > MIN_OUTAGE_NANOS)) {
             loggedReason = reason;
             log.log(

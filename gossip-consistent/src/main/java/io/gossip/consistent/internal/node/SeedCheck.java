@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeedCheck {
     private static final int STEPS_BETWEEN_PROBES = 5;
-    /** A slower refusal leaves the seed node in doubt, which delays the bootstrap until a later probe or {@code bootstrap-timeout}. */
+    /** A slower refusal leaves the seed node in doubt, which delays the bootstrap until a later probe. */
     private static final int PROBE_TIMEOUT_MILLIS = 50;
 
     private final GossipNode node;
@@ -66,12 +66,13 @@ final class SeedCheck {
         node.termination().onComplete(ended -> probe.finishPortTests()); // the timer may end with the event loop
     }
 
-    GroupSigns signs(boolean isAnnounced, int outOfReach) {
+    GroupSigns signs(List<String> announcers, List<String> outOfReach) {
         return new GroupSigns(
                 isDeclared,
-                isAnnounced,
+                announcers,
                 outOfReach,
                 hasFixedPort,
+                SeedProbe.ip(node.self().gossipAddress()).isLoopbackAddress(),
                 liveLowerPorts(),
                 PendingKeys.at(node, environment.nanoTime()).stream()
                         .map(GossipAddress::toString)
@@ -87,12 +88,25 @@ final class SeedCheck {
         List<NodeIdentity> live = dataSeeds();
         return new GroupSigns.Seeds(
                 unresolved,
-                withoutMember().stream()
-                        .filter(seed -> !ruledOut.contains(seed))
-                        .map(GossipAddress::toString)
-                        .toList(),
+                awaited().stream().map(GossipAddress::toString).toList(),
                 live.stream().map(NodeIdentity::toString).toList(),
                 live.stream().anyMatch(this::isOldNeighbor));
+    }
+
+    private List<GossipAddress> awaited() {
+        return unanswered().stream()
+                .filter(seed -> !ruledOut.contains(seed) && !isOtherVersion(seed))
+                .toList();
+    }
+
+    /** A dual-stack name lists each member twice, and a member may listen on only one IP version. */
+    private boolean isOtherVersion(GossipAddress seed) {
+        int ownLength = node.self().gossipAddress().ip().length;
+        return seed.ip().length != ownLength
+                && NodeInternals.of(node).seedAnswers().stream()
+                        .filter(answer -> answer.contains(seed))
+                        .flatMap(List::stream)
+                        .anyMatch(address -> address.ip().length == ownLength);
     }
 
     /** Spares a cluster on one machine the wait. Generations are start times by default, and comparable only on one clock. */
@@ -126,17 +140,20 @@ final class SeedCheck {
                 probe.contactSilent(resolved);
                 if (!isFirst) { // running seed nodes get time to respond, which spares them the probe
                     probeLoopback();
+                    if (!awaited().isEmpty()) { // a stale address delays the bootstrap until its name drops it
+                        NodeInternals.of(node).refreshSeeds();
+                    }
                 }
             }
         }));
     }
 
-    private List<GossipAddress> withoutMember() {
-        return seeds == null ? List.of() : presence.silent(seeds);
+    private List<GossipAddress> unanswered() {
+        return seeds == null ? List.of() : presence.unanswered(seeds);
     }
 
     private void probeLoopback() {
-        List<GossipAddress> candidates = withoutMember().stream()
+        List<GossipAddress> candidates = unanswered().stream()
                 .filter(seed -> SeedProbe.ip(seed).isLoopbackAddress())
                 .toList();
         if (isProbing || candidates.isEmpty()) {

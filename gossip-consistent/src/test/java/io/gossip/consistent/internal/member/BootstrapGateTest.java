@@ -21,8 +21,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Facts are written as words. {@code bootstrap-timeout} is one minute. */
+/** Facts are written as words. A member is on the loopback unless it is remote. {@code bootstrap-timeout} is one minute. */
 class BootstrapGateTest {
     private static final long END_MILLIS = 600_000;
 
@@ -42,9 +43,10 @@ class BootstrapGateTest {
                 words.contains("neighbor"));
         GroupSigns signs = new GroupSigns(
                 words.contains("existing"),
-                words.contains("announced"),
-                (int) words.stream().filter(word -> word.startsWith("away")).count(),
+                words.contains("announced") ? List.of("address") : List.of(),
+                words.stream().filter(word -> word.startsWith("away")).toList(),
                 !words.contains("ephemeral"),
+                !words.contains("remote"),
                 (int) words.stream().filter(word -> word.startsWith("lower")).count(),
                 words.contains("pending") ? List.of("address") : List.of(),
                 words.contains("unchecked") ? null : seeds);
@@ -86,6 +88,10 @@ class BootstrapGateTest {
             3, live,                     1200,  1200
             3, live ephemeral,           1200,  1200
             3, live neighbor,               0,     0
+            3, remote live neighbor,     5000,  5000
+            3, remote ephemeral,         5000,  5000
+            3, remote silent,           60000, 60000
+            1, remote unchecked,         5000,  5000
             3, live neighbor held,          0,     0
             3, live neighbor silent,    60000, 60000
             3, live neighbor announced, 60000, 60000
@@ -137,6 +143,20 @@ class BootstrapGateTest {
 
         gate.step(facts("silent"), now);
         assertThat(accepts("live1")).isEqualTo(10_000 + 2 * FOUND_MILLIS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"silent", "unresolved", "unchecked", "announced", "away1 away2"})
+    void withoutATimeoutWaitsForOneLeaseAfterTheLastSignOfAnotherGroup(String sign) {
+        gate = new BootstrapGate(new RaftMemberSettings(3, true, 3, 5_000, 1_000, NEVER, NEVER, Long.MAX_VALUE));
+        assertThat(accepts("remote live " + sign)).isEqualTo(-1);
+
+        now = 0;
+        gate.step(facts("remote live " + sign), now);
+        assertThat(accepts("remote live neighbor")).isEqualTo(5_000);
+
+        gate.step(facts("remote live " + sign), now);
+        assertThat(accepts("remote live neighbor")).isEqualTo(10_000);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.SeedReplies;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class OnlySeedContactTest {
         NodeIdentity seed = new NodeIdentity("seed", 1, address);
         MemberTable members =
                 new MemberTable(new NodeIdentity("self", 1, GossipAddress.parse("127.0.0.1:1")), id -> false, 0);
-        Presence presence = new Presence(members);
+        Presence presence = new Presence(members, new SeedReplies());
         assertThat(presence.isMissingAt(address)).isFalse();
 
         members.apply(List.of(new ClusterEvent.MemberAlive(seed)), 0);

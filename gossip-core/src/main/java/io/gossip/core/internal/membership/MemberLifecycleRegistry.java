@@ -14,6 +14,7 @@ import io.gossip.core.internal.detection.PhiAccrualDetector;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.IdentitySuccessionRule;
+import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.core.state.ClusterState;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.NodeSnapshot;
@@ -42,6 +43,7 @@ public final class MemberLifecycleRegistry {
     public final NonLiveMemberKeyEvictor evicted = new NonLiveMemberKeyEvictor(this);
     public final DepartedMembers departed = new DepartedMembers(this);
     public final KeyTransfers transfers = new KeyTransfers(this);
+    public final SeedReplies seedReplies = new SeedReplies();
     public final AgeReports ages = new AgeReports(this);
     public final RevivalProbes revivalProbes = new RevivalProbes(this);
     public final DigestSenderIdentifier sender;

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * address, add a host.
  */
 public final class Host {
-    private static final int GOSSIP_PORT = 7280;
+    static final int GOSSIP_PORT = 7280;
 
     private final Simulation simulation;
     private final String name;

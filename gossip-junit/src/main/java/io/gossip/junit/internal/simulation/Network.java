@@ -5,6 +5,8 @@ import io.gossip.junit.Fault;
 import io.gossip.junit.internal.kernel.Flow;
 import io.gossip.junit.internal.kernel.Impairment;
 import io.gossip.junit.internal.kernel.Machine;
+import io.gossip.junit.internal.kernel.UdpForwarder;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -133,6 +135,12 @@ public final class Network {
                                 host.machine(),
                                 timeout.toNanos(),
                                 flow -> listener.accept(new Connection(simulation.timeline(), flow))));
+    }
+
+    /** Makes a host without a member forward the default gossip port to another, as a load balancer or NAT does. */
+    public void forwardGossip(Host front, Host target) {
+        UdpForwarder.start(
+                front.machine(), new InetSocketAddress(target.machine().address(), Host.GOSSIP_PORT));
     }
 
     /** {@return the size of all UDP and TCP packets so far, with their headers} */

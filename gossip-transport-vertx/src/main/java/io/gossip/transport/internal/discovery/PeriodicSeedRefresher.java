@@ -215,13 +215,22 @@ public final class PeriodicSeedRefresher {
     }
 
     /**
-     * {@return the names that have never resolved} If there are any, a lookup starts now, unless one is in progress.
+     * {@return the names that have never resolved, and the source if it fails and has left no seeds} If there are any, a lookup
+     * starts now, unless one is in progress.
      */
     public List<String> retryUnresolved() {
-        if (!unresolved().isEmpty()) {
+        if (!missing().isEmpty()) {
             refresh();
         }
-        return unresolved();
+        return missing();
+    }
+
+    private List<String> missing() {
+        List<String> missing = new ArrayList<>(unresolved());
+        if (seedPoller != null && seedPoller.isFailing() && seedPoller.latest().isEmpty()) {
+            missing.add("the seed source");
+        }
+        return missing;
     }
 
     /** {@return completes when the lookup in progress, or else a new one, has ended} It never fails. */

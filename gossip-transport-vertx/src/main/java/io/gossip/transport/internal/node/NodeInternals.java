@@ -5,6 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -152,6 +153,9 @@ public abstract class NodeInternals {
     /** Returns the node's member table, which may be read only on the node's context. */
     public abstract MemberTable members();
 
+    /** Returns the recent replies of the seed addresses, which may be read only on the node's context. */
+    public abstract SeedReplies seedReplies();
+
     /** Returns the visible keys of a listed member that start with a prefix. Call it on the node's context. */
     public abstract List<KeyMutation> keys(NodeIdentity member, String prefix);
 
@@ -177,7 +181,7 @@ public abstract class NodeInternals {
      * Starts another lookup of the seeds if one of their names has never resolved, without waiting for the refresh
      * interval.
      *
-     * @return the seeds, as {@code host:port}, whose names have not resolved so far; fails if the node is closed
+     * @return the seeds, as {@code host:port}, whose names have not resolved so far, and a failing seed source; fails if the node is closed
      */
     public abstract Future<List<String>> retryUnresolvedSeeds();
 

@@ -86,8 +86,6 @@ public final class Exemptions {
         NEW_DIRECTORIES,
         /** No running process had a copy of the earlier group. {@link Checker#QUORUM} judges how that came about. */
         NO_COPY_SURVIVED,
-        /** The founders of a group could not reach the earlier one, and had waited as long as their settings ask. */
-        FORCED_BOOTSTRAP,
         /** The configured seed addresses led to no member of the earlier group, whose members could not reach the founder either. */
         SEEDS_MISLED,
         /** The founder had {@code quorum-recovery=available}, and no working group. */
@@ -96,7 +94,7 @@ public final class Exemptions {
         OPERATOR,
         /** Two groups had running voters, and the member's was not the only one with a quorum. {@link Checker#SUCCESSION} judges how that came about. */
         RIVALS,
-        /** New members do not bootstrap a group, until {@code bootstrap-timeout}, while a silent address may hide an existing one. */
+        /** New members do not bootstrap a group while a silent address may hide an existing one. */
         BOOTSTRAP_WAIT,
         /** The process of a provider has crashed. */
         PROVIDER_CRASHED,

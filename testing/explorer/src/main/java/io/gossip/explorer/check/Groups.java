@@ -11,7 +11,6 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.QuorumRecovery;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -338,17 +337,9 @@ final class Groups {
         if (!isHidden) {
             return null;
         }
-        if (group.votersAt(time).all().stream().anyMatch(voter -> mayForceBootstrap(voter, time))) {
-            return Reason.FORCED_BOOTSTRAP;
-        }
         return Reason.SEEDS_MISLED.when(!history.seedAddresses.isEmpty()
                 && keepers.stream()
                         .noneMatch(keeper ->
                                 history.seedAddresses.contains(keeper.address) || founder.meeting(keeper) < time));
-    }
-
-    private boolean mayForceBootstrap(Life life, double time) {
-        Duration waited = Duration.ofMillis((long) (time - life.started) + History.SAMPLE_MILLIS);
-        return waited.compareTo(life.options.getBootstrapTimeout()) >= 0 && !joins.mustBeHeld(life, time);
     }
 }

@@ -309,10 +309,13 @@ final class ProgressExemptions {
 
     /** {@return why the cluster may need the operator who acted at a time} */
     @Nullable
-    Reason forOperator(double acted) {
-        double time = acted - History.SAMPLE_MILLIS;
+    Reason forOperator(History.Recovery recovery) {
+        double time = recovery.operatorActed() - History.SAMPLE_MILLIS;
         if (history.isOrdinary) {
             return null;
+        }
+        if (recovery.awaitedBootstrap() && hasSilentAddress(time)) {
+            return Reason.BOOTSTRAP_WAIT;
         }
         if (history.hasDisks && !groups.hasRivals(time)) {
             return history.groups.values().stream()
@@ -349,14 +352,15 @@ final class ProgressExemptions {
                         .anyMatch(life -> life.address.equals(lost.address) && life.serves(time, time));
     }
 
-    /** {@return why a bootstrap may wait for its timeout} */
-    @Nullable
-    Reason forLateBootstrap(double time) {
+    /** {@return whether no member runs at a seed address, or at that of a member that a running one has met, and has not seen leave} */
+    private boolean hasSilentAddress(double time) {
         Stream<String> unaccounted = history.lives.stream()
                 .filter(life -> life.ended <= time && (life.hasCrashed() || isCutOff(life, life.leaving, life.ended)))
+                .filter(life ->
+                        history.lives.stream().anyMatch(other -> other.ended > time && other.met.containsKey(life)))
                 .map(life -> life.address);
-        return Reason.BOOTSTRAP_WAIT.when(Stream.concat(history.seedAddresses.stream(), unaccounted)
+        return Stream.concat(history.seedAddresses.stream(), unaccounted)
                 .anyMatch(address ->
-                        history.lives.stream().noneMatch(life -> life.address.equals(address) && life.ended > time)));
+                        history.lives.stream().noneMatch(life -> life.address.equals(address) && life.ended > time));
     }
 }

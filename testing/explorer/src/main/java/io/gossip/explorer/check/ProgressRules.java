@@ -131,15 +131,13 @@ final class ProgressRules {
             verdict.judge(
                     false,
                     Harm.OPERATOR_NEEDED,
-                    exemptions.progress.forOperator(recovery.operatorActed()),
+                    exemptions.progress.forOperator(recovery),
                     () -> "The cluster needed an operator" + since + recovery.trouble());
         } else if (recovery.trouble() != null && recovery.lastingTrouble() == null) {
             verdict.judge(
                     false,
                     Harm.OUTAGE,
-                    recovery.awaitedBootstrap()
-                            ? exemptions.progress.forLateBootstrap(recovery.healed())
-                            : Reason.BEHIND_OLD_CONNECTION.when(exemptions.bus.delays(recovery)),
+                    Reason.BEHIND_OLD_CONNECTION.when(exemptions.bus.delays(recovery)),
                     () -> "The cluster recovered only at " + History.format(recovery.finished()) + since
                             + recovery.trouble());
         }

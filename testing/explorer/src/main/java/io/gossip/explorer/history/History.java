@@ -51,7 +51,7 @@ public final class History {
      *
      * @param healed when the faults had ended, and the missing members had been started
      * @param trouble what did not work within the bound; null if everything did
-     * @param awaitedBootstrap whether there was no Raft group, so that the run also waited for the bootstrap timeout
+     * @param awaitedBootstrap whether no member had a Raft group when the operator acted
      * @param operatorActed when an operator restarted the Raft group, or {@link #NEVER}
      * @param lastingTrouble what still did not work after that; null if everything did
      * @param finished when the last stage ended

@@ -27,11 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Raft group if nothing else helps. It only records what was needed. The checkers decide whether that was acceptable.
  */
 final class Operator {
-    /** The default of {@code bootstrap-timeout}. */
-    private static final long BOOTSTRAP_MILLIS = 60_000;
-
-    /** A group that was bootstrapped this recently may not run the singleton yet. */
-    private static final long FIRST_GRANT_MILLIS = 2_000;
+    /** How long the operator waits beyond the bound, before it restarts the group. */
+    private static final long PATIENCE_MILLIS = 60_000;
 
     private static final Duration POLL = ofSeconds(1);
 
@@ -41,7 +38,6 @@ final class Operator {
     private final Clients clients;
     private final History history;
     private double healed;
-    private double lastWithoutGroup = Double.NEGATIVE_INFINITY;
 
     Operator(Simulation simulation, Scenario scenario, Cluster cluster, Clients clients, History history) {
         this.simulation = simulation;
@@ -61,10 +57,10 @@ final class Operator {
 
         String trouble = awaitHealth(SETTLE_MILLIS);
         String lasting = trouble;
-        boolean lacksGroup = lasting != null && cluster.now() - lastWithoutGroup <= FIRST_GRANT_MILLIS;
         if (lasting != null) {
-            lasting = awaitHealth(BOOTSTRAP_MILLIS);
+            lasting = awaitHealth(PATIENCE_MILLIS);
         }
+        boolean lacksGroup = lasting != null && statuses().values().stream().allMatch(status -> status.group() == null);
         double acted = History.NEVER;
         if (lasting != null && restartGroup()) {
             acted = cluster.now();
@@ -92,9 +88,6 @@ final class Operator {
         while (true) {
             startMissingMembers(); // a start that began during a fault may fail only now
             boolean isLastTry = cluster.now() >= deadline;
-            if (statuses().values().stream().anyMatch(status -> status.group() == null)) {
-                lastWithoutGroup = cluster.now();
-            }
             String trouble = findTrouble();
             if (trouble == null || isLastTry) {
                 return trouble;

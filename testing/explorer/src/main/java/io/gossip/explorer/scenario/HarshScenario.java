@@ -139,7 +139,7 @@ final class HarshScenario extends RandomScenario {
         steps.run();
     }
 
-    /** Starts members that cannot reach the others, often for long enough to bootstrap a group of their own. */
+    /** Starts members that cannot reach the others, often for over a minute. */
     private void addRivals() {
         long millis = random.nextLong(30_000, 100_000);
         scenario = scenario.split(scenario.size(), millis);
@@ -147,7 +147,7 @@ final class HarshScenario extends RandomScenario {
         IntStream.rangeClosed(1, SPARE_MEMBERS).forEach(spare -> start(Action.START, scenario.size() + spare));
     }
 
-    /** Ends all members, and brings a majority of them back before the others. A long gap outlasts {@code bootstrap-timeout}. */
+    /** Ends all members, and brings a majority of them back before the others. A long gap lasts over a minute. */
     private void outage(boolean isGraceful, boolean isLong) {
         List<Integer> all = some(List.copyOf(running), running.size());
         int majority = all.size() / 2 + 1;

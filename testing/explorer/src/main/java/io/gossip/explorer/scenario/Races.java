@@ -123,8 +123,11 @@ final class Races {
     /** Makes a round of Paxos outlast the time between two, so that proposals overtake each other. */
     private static List<Step> contestBootstrap(Scenario scenario, SplittableRandom random) {
         return IntStream.rangeClosed(1, scenario.size())
-                .mapToObj(member ->
-                        new Step(Action.DELAY, member, random.nextLong(20, 120), random.nextLong(4_000, 10_000)))
+                .mapToObj(member -> new Step(
+                        Action.DELAY,
+                        member,
+                        random.nextLong(20, 120),
+                        leaseMillis(scenario) + random.nextLong(3_000, 9_000)))
                 .toList();
     }
 

@@ -408,7 +408,7 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
-    void aRivalNeedsAPartitionAndSettingsThatAllowItsBootstrap() {
+    void aRivalNeedsSeedAddressesThatHideTheGroup() {
         Life founder = startAlone(4, 50);
         found("second", 111, null, founder);
         hold(one, 1, 100, 130);
@@ -417,9 +417,6 @@ class CheckerTest extends ForgedHistory {
         checkers.forEach(this::assertFails);
 
         disturb(Action.ISOLATE, 4, 0, 45, 90);
-        checkers.forEach(checker -> assertExcused(checker, Reason.FORCED_BOOTSTRAP));
-
-        founder.options.setBootstrapTimeout(Duration.ofSeconds(70));
         checkers.forEach(this::assertFails);
 
         history.seedAddresses.add(founder.address);
@@ -1015,7 +1012,7 @@ class CheckerTest extends ForgedHistory {
     @Test
     void aBootstrapWaitsOnlyForAnAddressWithoutAMember() {
         end(one, 50, Ending.CRASHED);
-        recover("no group", true, History.NEVER, null);
+        recover("no group", true, 190_000, null);
         assertExcused(Checker.RECOVERY, Reason.BOOTSTRAP_WAIT);
 
         start(1, 60);

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.core.internal.table;
+
+import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.identity.GossipAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * When each seed address last sent a SYN-ACK that the engine accepted. Nothing else shows that a load balancer or a NAT address
+ * leads to the cluster, because no member advertises it.
+ *
+ * <p><b>Threads:</b> confined to the context of the node.
+ */
+public final class SeedReplies {
+    /** A member that waits for a seed node contacts it every second, so this covers a lost datagram. */
+    private static final long KEPT_NANOS = 3_000_000_000L;
+
+    /** The engine's {@link ClusterAccess} implements this, which keeps the replies out of the public API. */
+    public interface Source {
+        SeedReplies seedReplies();
+    }
+
+    /** Bounded by the seed addresses. */
+    private final Map<GossipAddress, Long> replyNanos = new HashMap<>();
+
+    /** {@return the replies of an engine} Unlike the access, they stay valid after the call. */
+    public static SeedReplies of(ClusterAccess access) {
+        return ((Source) access).seedReplies();
+    }
+
+    public void replied(GossipAddress seed, long nowNanos) {
+        replyNanos.put(seed, nowNanos);
+    }
+
+    /** Notes that an address leads to another cluster id. */
+    public void rejected(GossipAddress seed) {
+        replyNanos.remove(seed);
+    }
+
+    public void roundBegins(long nowNanos) {
+        if (!replyNanos.isEmpty()) {
+            replyNanos.values().removeIf(nanos -> nowNanos - nanos > KEPT_NANOS);
+        }
+    }
+
+    /** {@return the time of the last reply from an address, if that is recent} */
+    public OptionalLong lastNanos(GossipAddress seed) {
+        Long nanos = replyNanos.get(seed);
+        return nanos == null ? OptionalLong.empty() : OptionalLong.of(nanos);
+    }
+}
