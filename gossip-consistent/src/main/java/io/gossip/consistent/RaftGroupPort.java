@@ -45,6 +45,16 @@ record RaftGroupPort(
     }
 
     @Override
+    public List<String> absentVoters() {
+        return member.absentVoters();
+    }
+
+    @Override
+    public boolean hasRestartedGroup() {
+        return member.hasRestartedGroup();
+    }
+
+    @Override
     public Future<Void> drain() {
         return operations.run(member::drain);
     }

@@ -21,6 +21,7 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.discovery.SecretMismatches;
+import io.gossip.transport.internal.discovery.SeedLookups;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.NodeActivityLogger;
@@ -260,6 +261,10 @@ final class EngineDriver {
 
     List<List<GossipAddress>> seedAnswers() {
         return seeds.answers();
+    }
+
+    SeedLookups seedLookups() {
+        return seeds.lookups();
     }
 
     List<String> retryUnresolvedSeeds() {

@@ -4,34 +4,28 @@ package io.gossip.transport;
 import java.util.Locale;
 
 /**
- * The conditions under which a new cluster manager is held: it fails its readiness check, so that a rolling update stalls
- * instead of losing data. A member that has been ready is never held, and liveness is not affected. Each level includes the
- * one before it. Later releases may add levels.
+ * The conditions under which a new cluster manager is held, so that a rolling update stalls instead of losing data. A held data
+ * member waits in {@code buildClustered()}, and logs why. A held lite member starts, but fails its readiness check. A member that
+ * has been ready is never held, and liveness is not affected. Each value includes the one before it.
  *
  * @see GossipNodeOptions#setStartHold
  */
 public enum StartHold {
-    /** A member is ready as soon as it has joined. */
+    /** A member is ready as soon as it has joined, even without the data of the others. */
     OFF,
 
     /**
-     * Beside members that serve, a new member is held until it has their map entries and the voters of the Raft group are
-     * complete. The hold ends five minutes after the outage began. The only running members are never held.
+     * The default. Beside members that serve, a new member waits until it has their map entries and the voters of the Raft group
+     * are complete. Without any, it waits while a seed node uses another secret, or while DNS fails or several seed nodes are
+     * silent, unless it reaches a majority of its seed nodes. These waits have no limit. A member that meets nobody, and has one silent
+     * seed address or only names without addresses, waits for 30 s.
      */
     MEMBERS,
 
-    /**
-     * A member that meets no serving member is also held while its seed nodes are silent, and bootstraps no Raft group
-     * meanwhile. The limit is five minutes if one name lists several silent addresses, and otherwise 30 s. Seed addresses
-     * that no longer exist therefore delay a start of all members. {@link GossipNodeOptions#setHoldIsolated} lifts the limit
-     * for a wrong secret.
-     */
+    /** Reaching a majority of the seed nodes does not end the hold, and names without addresses hold a member without a limit. */
     SEEDS,
 
-    /**
-     * The hold has no time limit, counts every seed address without a member, and also delays {@code buildClustered()}.
-     * A cluster starts only when all its seed nodes run.
-     */
+    /** Every seed address without a member holds without a limit, even a closed port. A cluster starts only when all its seed nodes run. */
     STRICT;
 
     /** {@return the name of this level in settings and in JSON} */

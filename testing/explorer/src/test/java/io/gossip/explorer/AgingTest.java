@@ -14,7 +14,6 @@ import io.gossip.junit.internal.simulation.HostDisk;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.shareddata.Lock;
@@ -232,7 +231,6 @@ class AgingTest {
 
         private void start() {
             fleet.options
-                    .setStartHold(StartHold.SEEDS)
                     .setDeadNodeGraceMillis(GRACE.toMillis())
                     .setTombstoneGraceMillis(GRACE.toMillis())
                     .setMaxConsistentBytes(1L << 20);

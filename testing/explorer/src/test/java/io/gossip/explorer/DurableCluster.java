@@ -130,7 +130,7 @@ final class DurableCluster {
     }
 
     GroupStatus status(int host) {
-        return call(host, ConsistentData::status);
+        return GroupAdmin.status(simulation, member(host));
     }
 
     int leader(int host) {

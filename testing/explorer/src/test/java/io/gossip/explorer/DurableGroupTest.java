@@ -191,8 +191,7 @@ class DurableGroupTest {
             cluster.powerOff(1, 2);
             cluster.host(1).disk().wipe();
             cluster.launch(1, 1);
-            cluster.await(() -> cluster.member(1).ready().succeeded());
-            cluster.sleep(6);
+            cluster.sleep(16);
 
             assertThat(cluster.status(1).voters()).containsExactly("m0");
             assertThat(cluster.status(1).trouble()).contains("lists only the live voters", "ask m0.");
@@ -205,11 +204,12 @@ class DurableGroupTest {
         DurableCluster.run(cluster -> {
             cluster.form(2);
             cluster.host(1).disk().moveTo(cluster.host(2));
-            cluster.start(1);
+            cluster.launch(1, 1);
             cluster.sleep(8);
             assertThat(cluster.status(0).trouble()).contains("consistent-data-dir of m1.");
 
             cluster.restartGroup(0);
+            cluster.await(() -> cluster.isReady(1));
             assertThat(cluster.counter(1)).isEqualTo(5);
         });
     }
@@ -503,8 +503,8 @@ class DurableGroupTest {
             }
             cluster.sleep(3);
             var blocked = cluster.host(2).block(Port.PEER);
-            cluster.start(2);
-            cluster.sleep(30);
+            cluster.launch(2, 2);
+            cluster.sleep(40);
             assertThat(cluster.isReady(2)).isFalse();
 
             blocked.end();

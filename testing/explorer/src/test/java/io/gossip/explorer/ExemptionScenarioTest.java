@@ -34,7 +34,8 @@ class ExemptionScenarioTest {
     private static void assertResumesByItself(Scenario scenario) {
         Outcome outcome = passes(scenario, Checker.RECOVERY);
 
-        assertThat(outcome.exemptions()).contains(Reason.NO_MAJORITY).doesNotContain(Reason.OPERATOR);
+        assertThat(outcome.toString()).as("they start cut off").contains("START_HELD");
+        assertThat(outcome.exemptions()).doesNotContain(Reason.OPERATOR);
         assertThat(outcome.history().groups).hasSize(1);
     }
 
@@ -235,16 +236,16 @@ class ExemptionScenarioTest {
         excused(scenario, Checker.QUORUM, Reason.HEIR_UNREACHABLE);
     }
 
-    /** The member restarts while a partition hides the only seed node, so it meets nobody. The partition ends some time after its close begins. */
+    /** The member restarts while a partition hides the only seed node, so it meets nobody, and serves after its hold of 30 s. The partition ends some time after its close begins. */
     private static Scenario closedAsStranger(long healMillis) {
         return Scenario.of(1, 3, Seeds.PLAIN_NODE)
                 .startAll()
                 .sleep(6_000)
-                .split(3, 20_000 + healMillis)
+                .split(3, 50_000 + healMillis)
                 .powerOff(1)
                 .sleep(12_000)
                 .start(1)
-                .sleep(8_000)
+                .sleep(38_000)
                 .closeNode(1)
                 .awaitEnd(1);
     }

@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Port;
 import io.vertx.core.Future;
@@ -177,9 +178,10 @@ class KeepVoteTest {
             int survivor = stopTwoUnderWrites(cluster);
             int[] evicted = others(survivor);
             IntStream.of(evicted).forEach(host -> cluster.host(host).disk().wipe());
-            cluster.start(evicted);
+            IntStream.of(evicted).forEach(host -> cluster.launch(host, host));
             if (keepsVote) {
                 expectStall(cluster, evicted[0]);
+                cluster.await(() -> cluster.problems(evicted[0]).contains(Kind.START_HELD));
                 String group = cluster.status(survivor).group();
                 cluster.stop(survivor);
                 cluster.sleep(70); // beyond bootstrap-timeout
@@ -190,7 +192,34 @@ class KeepVoteTest {
             }
 
             cluster.awaitVoters(survivor, 3);
+            cluster.await(() -> cluster.isReady(evicted[0]));
             assertThat(cluster.counter(evicted[0])).isGreaterThanOrEqualTo(acknowledged);
+        });
+    }
+
+    @Test
+    void anUpdateAfterScalingToTwoStallsBeforeItDeletesTheLastDirectory() {
+        run(true, cluster -> {
+            cluster.stop(2);
+            cluster.sleep(60);
+            cluster.stop(0);
+            cluster.sleep(10); // a leader that has not stepped down yet would give the new member a log
+            cluster.launch(3, 3);
+            cluster.sleep(330);
+            assertThat(cluster.isReady(3)).isFalse();
+            cluster.member(3).kill();
+            cluster.launch(3, 3);
+            cluster.sleep(60);
+            assertThat(cluster.isReady(3))
+                    .as("after a restart on the same directory")
+                    .isFalse();
+
+            cluster.restartGroup(1);
+
+            cluster.await(() -> cluster.isReady(3));
+            cluster.stop(1);
+            cluster.start(4);
+            assertThat(cluster.counter(4)).isEqualTo(5);
         });
     }
 
@@ -243,17 +272,17 @@ class KeepVoteTest {
     void aReturnToMemoryStallsWhileTheSettingIsOn() {
         run(true, cluster -> {
             cluster.stop(0);
-            startInMemory(cluster, 0);
+            launchInMemory(cluster, 0);
             cluster.sleep(20);
             assertThat(cluster.isReady(0)).as("so a rolling update waits").isFalse();
-            assertThat(cluster.add(0, 1)).isEqualTo(6);
+            assertThat(cluster.add(2, 1)).isEqualTo(6);
 
             cluster.stop(1);
-            startInMemory(cluster, 1);
+            launchInMemory(cluster, 1);
             expectStall(cluster, 1);
             cluster.stop(1);
             cluster.start(1);
-            assertThat(cluster.counter(0)).isEqualTo(6);
+            assertThat(cluster.counter(2)).isEqualTo(6);
         });
     }
 
@@ -295,8 +324,13 @@ class KeepVoteTest {
     }
 
     private static void startInMemory(DurableCluster cluster, int host) {
+        launchInMemory(cluster, host);
+        cluster.simulation.await(cluster.member(host).ready());
+    }
+
+    private static void launchInMemory(DurableCluster cluster, int host) {
         cluster.options.setConsistentDataDir(null);
-        cluster.start(host);
+        cluster.launch(host, host);
         cluster.options.setConsistentDataDir(DurableCluster.DIRECTORY);
     }
 

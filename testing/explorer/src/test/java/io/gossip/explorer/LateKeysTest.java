@@ -24,6 +24,7 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.StartHold;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,13 +103,14 @@ class LateKeysTest {
         });
     }
 
-    /** {@return the hosts of a group whose counter is at 1} */
+    /** {@return the hosts of a group whose counter is at 1} Later members have no hold, which would hide a wrong bootstrap. */
     private static List<Host> startVotersWithLateKeys(Fleet fleet) {
         fleet.start(3, 0);
         assertThat(fleet.increment(fleet.data.get(0))).isOne();
         for (Member voter : fleet.data) {
             queueBehindOtherKeys(fleet, voter, 700, ReservedKeys.GROUP, ReservedKeys.CAN);
         }
+        fleet.options.setStartHold(StartHold.OFF);
         return fleet.data.stream().map(Member::host).toList();
     }
 
@@ -226,6 +228,7 @@ class LateKeysTest {
             fleet.simulation.network().delay(sleeper.host(), Duration.ofMillis(100));
             sleeper.host().block(Port.PEER);
             host.block(Port.PEER);
+            fleet.options.setStartHold(StartHold.OFF);
             Member joining = fleet.launch(host);
             fleet.simulation.sleep(Duration.ofMillis(700));
             assertThat(fleet.problems(sleeper)).isEmpty();

@@ -9,7 +9,6 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
-import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -135,10 +134,11 @@ class LiteMemberTest {
         });
     }
 
-    @Test
-    void isNeverHeldWithoutHoldIsolated() {
+    @ParameterizedTest
+    @EnumSource(names = {"OFF", "MEMBERS"})
+    void startsWithoutADataMemberButIsReadyOnlyWithoutAHold(StartHold level) {
         Fleet.run(1, fleet -> {
-            Defaults.NONE.applyTo(fleet.options).setStartHold(StartHold.STRICT);
+            fleet.options.setStartHold(level);
             fleet.start(3, 0);
             fleet.simulation
                     .network()
@@ -148,7 +148,8 @@ class LiteMemberTest {
 
             assertThat(fleet.problems(fleet.workers.get(0)))
                     .contains(Kind.NO_DATA_MEMBERS)
-                    .noneMatch(Kind::isDown);
+                    .filteredOn(Kind::isDown)
+                    .isEqualTo(level == StartHold.OFF ? List.of() : List.of(Kind.START_HELD));
         });
     }
 

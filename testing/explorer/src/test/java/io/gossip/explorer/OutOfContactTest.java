@@ -17,6 +17,7 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.ext.web.Session;
@@ -226,8 +227,9 @@ class OutOfContactTest {
             Member writer = members.get(1);
             Host host = simulation.addHost("joiner");
             Fault deaf = host.block(Port.GOSSIP);
-            Member joiner = host.start(
-                    new GossipNodeOptions(options).addSeedNode(writer.host().gossipAddress()));
+            Member joiner = host.start(new GossipNodeOptions(options)
+                    .addSeedNode(writer.host().gossipAddress())
+                    .setStartHold(StartHold.OFF));
             simulation.await(joiner.ready());
 
             writer.host().block(Port.GOSSIP);

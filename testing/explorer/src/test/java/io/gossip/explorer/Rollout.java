@@ -21,11 +21,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces three members gracefully at new addresses, and stops one only while all pass their readiness checks. Nothing crashes, and
+ * Replaces three members gracefully at new addresses, and stops one only while all pass their probes. Nothing crashes, and
  * there is one fault. The rollout may stall until the fault ends. It must then finish without an operator, with one Raft group, with the
  * sessions from before it began, and with a counter that has never repeated a number.
  */
@@ -46,8 +47,20 @@ final class Rollout {
         CUT_OLD_FROM_NEW,
         MUTE_OTHER,
         PAUSE_LEAVING,
-        PAUSE_OTHER
+        PAUSE_OTHER,
+        /** The network works, and only the new members' {@linkplain #withChange settings} may be wrong. */
+        NONE
     }
+
+    /** What the platform waits for. */
+    enum Probe {
+        HEALTH_CHECK,
+        /** A port that the application opens when {@code buildClustered()} has completed. */
+        PORT
+    }
+
+    /** The settings of all members, the platform's probe, and the number of lite members. */
+    record Setup(StartHold hold, Probe probe, int workers) {}
 
     enum Moment {
         BEFORE_STOP,
@@ -58,7 +71,10 @@ final class Rollout {
 
     enum Result {
         PASSED,
+        /** A member that serves still has the data. */
         STALLED,
+        /** Some members have the sessions, and others do not. */
+        SESSIONS_MISSING,
         SESSIONS_LOST,
         SECOND_GROUP,
         NUMBER_REPEATED,
@@ -66,12 +82,7 @@ final class Rollout {
     }
 
     /** The fault begins at a moment of the replacement {@code step}, which counts from 0, and lasts {@code seconds}. */
-    record Plan(int number, Style style, Kind kind, Moment moment, int step, int seconds) {
-        /** {@return whether a new member may start without reaching any old one} */
-        boolean cutsNewFromOld() {
-            return kind == Kind.CUT_OLD_FROM_NEW || kind == Kind.CUT_NEW;
-        }
-    }
+    record Plan(int number, Style style, Kind kind, Moment moment, int step, int seconds) {}
 
     static final int MEMBERS = 3;
 
@@ -84,8 +95,8 @@ final class Rollout {
 
     private final Simulation simulation;
     private final Plan plan;
-    private final StartHold hold;
-    private final int workerCount;
+    private final Setup setup;
+    private UnaryOperator<GossipNodeOptions> change = UnaryOperator.identity();
 
     /** Lite members, which stay. In a partition between the old and the new hosts, every second one is on each side. */
     private final List<Member> workers = new ArrayList<>();
@@ -101,11 +112,16 @@ final class Rollout {
     private boolean hasRepeated;
     private boolean hasFaultEnded;
 
-    Rollout(Simulation simulation, Plan plan, StartHold hold, int workerCount) {
+    Rollout(Simulation simulation, Plan plan, Setup setup) {
         this.simulation = simulation;
         this.plan = plan;
-        this.hold = hold;
-        this.workerCount = workerCount;
+        this.setup = setup;
+    }
+
+    /** Gives the new members other settings. */
+    Rollout withChange(UnaryOperator<GossipNodeOptions> settings) {
+        change = settings;
+        return this;
     }
 
     Result run() {
@@ -116,7 +132,7 @@ final class Rollout {
                 start(step);
             }
             if (!awaitReady()) {
-                return Result.STALLED;
+                return judgeStall(members.get(MEMBERS - 1));
             }
             stop(step);
             if (plan.style == Style.STOP_FIRST) {
@@ -124,7 +140,12 @@ final class Rollout {
             }
         }
         simulation.await(() -> hasFaultEnded && terminating.stream().allMatch(Member::hasEnded));
-        return awaitReady() ? awaitRecovery() : Result.STALLED;
+        return awaitReady() ? awaitRecovery() : judgeStall(members.get(MEMBERS));
+    }
+
+    private Result judgeStall(Member serving) {
+        Result result = judge(List.of(serving), List.of());
+        return result == Result.PASSED ? Result.STALLED : result;
     }
 
     private void startOldMembers() {
@@ -140,7 +161,7 @@ final class Rollout {
                                 .map(Member::host)
                                 .toList());
         hosts.subList(0, MEMBERS).forEach(host -> members.add(launch(host)));
-        for (int i = 0; i < workerCount; i++) {
+        for (int i = 0; i < setup.workers; i++) {
             workers.add(simulation.addHost("worker-" + i).start(options().setLiteMember(true)));
         }
         simulation.sleep(ofSeconds(8));
@@ -154,12 +175,12 @@ final class Rollout {
     }
 
     private Member launch(Host host) {
-        return host.start(options());
+        return host.start(hosts.indexOf(host) < MEMBERS ? options() : change.apply(options()));
     }
 
     private GossipNodeOptions options() {
         return new GossipNodeOptions()
-                .setStartHold(hold)
+                .setStartHold(setup.hold)
                 .setExpectedMembers(MEMBERS)
                 .addSeedNode("members.test:7280");
     }
@@ -207,7 +228,8 @@ final class Rollout {
     private boolean isReady(Member member) {
         return member.ready().succeeded()
                 && !member.equals(paused)
-                && Health.isReady(Health.problems(Objects.requireNonNull(member.node())));
+                && (setup.probe == Probe.PORT
+                        || Health.isReady(Health.problems(Objects.requireNonNull(member.node()))));
     }
 
     private boolean isDue(int step, Moment moment) {
@@ -229,6 +251,7 @@ final class Rollout {
             case MUTE_OTHER -> mute(hosts.get(leaving + 2));
             case PAUSE_LEAVING -> pause(members.get(leaving));
             case PAUSE_OTHER -> pause(members.get(leaving + 2));
+            case NONE -> List.of();
         };
         simulation.after(ofSeconds(plan.seconds), () -> {
             parts.forEach(Fault::end);
@@ -288,21 +311,22 @@ final class Rollout {
         Result result = Result.STALLED;
         for (int attempt = 0; attempt < 12 && result != Result.PASSED; attempt++) {
             simulation.sleep(ofSeconds(3));
-            result = judge();
+            result = judge(members.subList(MEMBERS, 2 * MEMBERS), workers);
         }
         return result;
     }
 
-    private Result judge() {
-        for (Member member : members.subList(MEMBERS, 2 * MEMBERS)) {
+    private Result judge(List<Member> data, List<Member> lite) {
+        int complete = 0;
+        for (Member member : data) {
             int sessions = simulation.await(member.call(
                     vertx -> vertx.sharedData().getAsyncMap(SESSION_MAP).compose(AsyncMap::size)));
-            if (sessions != SESSIONS) {
-                return Result.SESSIONS_LOST;
-            }
+            complete += sessions == SESSIONS ? 1 : 0;
         }
-        for (Member member :
-                Stream.concat(members.stream().skip(MEMBERS), workers.stream()).toList()) {
+        if (complete < data.size()) {
+            return complete == 0 ? Result.SESSIONS_LOST : Result.SESSIONS_MISSING;
+        }
+        for (Member member : Stream.concat(data.stream(), lite.stream()).toList()) {
             Future<Long> number = takeNumber(member);
             simulation.await(number::isComplete);
             if (lineages.size() > 1) {

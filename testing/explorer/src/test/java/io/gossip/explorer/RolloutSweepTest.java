@@ -6,17 +6,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.explorer.Rollout.Kind;
 import io.gossip.explorer.Rollout.Moment;
 import io.gossip.explorer.Rollout.Plan;
+import io.gossip.explorer.Rollout.Probe;
 import io.gossip.explorer.Rollout.Result;
+import io.gossip.explorer.Rollout.Setup;
 import io.gossip.explorer.Rollout.Style;
 import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -24,8 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <ul>
  *   <li>{@code gossip.rollouts}: {@code all}, or the numbers of plans, separated by commas. A single plan prints its timeline.
- *   <li>{@code gossip.rollouts.hold}: the level of {@code start-hold}, by default {@code seeds}. With {@code members}, a rollout may
- *       fail if new members are cut off from all old ones, which they cannot tell from a first start.
+ *   <li>{@code gossip.rollouts.probe}: {@code health_check}, which is the default, or {@code port}.
  *   <li>{@code gossip.rollouts.workers}: the number of lite members beside them, by default none.
  *   <li>{@code gossip.randomSeed}: chooses the timing.
  * </ul>
@@ -37,14 +46,20 @@ class RolloutSweepTest {
     private static final String SAMPLE = "1,45,91,423,451,469,802,855";
 
     private static final String SELECTED = System.getProperty("gossip.rollouts", SAMPLE);
-    private static final StartHold HOLD = StartHold.valueOf(
-            System.getProperty("gossip.rollouts.hold", "seeds").toUpperCase(Locale.ROOT));
+    private static final Setup SETUP = new Setup(
+            GossipNodeOptions.DEFAULT_START_HOLD,
+            Probe.valueOf(
+                    System.getProperty("gossip.rollouts.probe", "health_check").toUpperCase(Locale.ROOT)),
+            Integer.getInteger("gossip.rollouts.workers", 0));
     private static final long RANDOM_SEED = Long.parseLong(System.getProperty("gossip.randomSeed", "1"));
+
+    @TempDir
+    Path directory;
 
     private static List<Plan> allPlans() {
         List<Plan> plans = new ArrayList<>();
         for (Style style : Style.values()) {
-            for (Kind kind : Kind.values()) {
+            for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.NONE))) {
                 for (Moment moment : Moment.values()) {
                     for (int step = 0; step < Rollout.MEMBERS; step++) {
                         for (int seconds : List.of(4, 15, 100)) {
@@ -67,33 +82,76 @@ class RolloutSweepTest {
     @ParameterizedTest
     @MethodSource("selectedPlans")
     void finishesWithItsDataAndOneGroup(Plan plan) {
-        int workers = Integer.getInteger("gossip.rollouts.workers", 0);
         Result result = Simulation.call(10_000 * RANDOM_SEED + plan.number(), simulation -> {
-            Result reached = new Rollout(simulation, plan, HOLD, workers).run();
+            Result reached = new Rollout(simulation, plan, SETUP).run();
             if (SELECTED.equals(Integer.toString(plan.number()))) {
                 System.out.println(simulation.timeline());
             }
             return reached;
         });
 
-        boolean mayFail = HOLD == StartHold.MEMBERS && plan.cutsNewFromOld();
-        if (result != Result.PASSED) {
-            System.out.println((mayFail ? "allowed: " : "FAILED: ") + result + " in " + plan);
+        assertThat(result)
+                .as(
+                        "-Dgossip.rollouts=%s -Dgossip.rollouts.probe=%s -Dgossip.rollouts.workers=%s -Dgossip.randomSeed=%s",
+                        plan.number(), SETUP.probe(), SETUP.workers(), RANDOM_SEED)
+                .isEqualTo(Result.PASSED);
+    }
+
+    enum Mistake {
+        SECRET,
+        CLUSTER_ID,
+        SEED_NAME,
+        SEED_PORT
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SECRET, MEMBERS, STOP_FIRST",
+        "SECRET, MEMBERS, OVERLAP",
+        "CLUSTER_ID, MEMBERS, STOP_FIRST",
+        "CLUSTER_ID, MEMBERS, SURGE",
+        "SEED_NAME, SEEDS, STOP_FIRST",
+        "SEED_PORT, STRICT, SURGE"
+    })
+    void anUpdateWithAWrongSettingStallsAndKeepsTheData(Mistake mistake, StartHold hold, Style style)
+            throws IOException {
+        assertThat(update(mistake, hold, style)).isEqualTo(Result.STALLED);
+    }
+
+    /** A known limit. The data survives at most at the new members that an old one finds through its own seed name. */
+    @ParameterizedTest
+    @EnumSource(names = {"SEED_NAME", "SEED_PORT"})
+    void aNameWithoutAddressesAndClosedPortsLookLikeAFirstStart(Mistake mistake) throws IOException {
+        for (Style style : Style.values()) {
+            Result result = update(mistake, SETUP.hold(), style);
+
+            System.out.println("Taken for a first start: " + mistake + ", " + style + ": " + result);
+            assertThat(result).isNotEqualTo(Result.STALLED);
         }
-        if (!mayFail) {
-            assertThat(result)
-                    .as(
-                            "-Dgossip.rollouts=%s -Dgossip.rollouts.hold=%s -Dgossip.rollouts.workers=%s -Dgossip.randomSeed=%s",
-                            plan.number(), HOLD, workers, RANDOM_SEED)
-                    .isEqualTo(Result.PASSED);
-        }
+    }
+
+    private Result update(Mistake mistake, StartHold hold, Style style) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef".repeat(4));
+        Plan plan = new Plan(0, style, Kind.NONE, Moment.BEFORE_START, 0, 240);
+        Setup setup = new Setup(hold, SETUP.probe(), 0);
+        return Simulation.call(
+                RANDOM_SEED,
+                simulation -> new Rollout(simulation, plan, setup)
+                        .withChange(options -> switch (mistake) {
+                            case SECRET -> options.setSecretFile(secret.toString());
+                            case CLUSTER_ID -> options.setClusterId("other");
+                            case SEED_NAME -> options.setSeedNodes(List.of("wrong.test:7280"));
+                            case SEED_PORT -> options.setSeedNodes(List.of("members.test:7290"));
+                        })
+                        .run());
     }
 
     @Test
     void workersOnTheNewHostsDoNotCountAsServing() {
         Plan plan = new Plan(0, Style.SURGE, Kind.CUT_OLD_FROM_NEW, Moment.BEFORE_START, 0, 100);
+        Setup setup = new Setup(SETUP.hold(), Probe.HEALTH_CHECK, 2);
 
-        Result result = Simulation.call(1, simulation -> new Rollout(simulation, plan, StartHold.SEEDS, 2).run());
+        Result result = Simulation.call(1, simulation -> new Rollout(simulation, plan, setup).run());
 
         assertThat(result).isEqualTo(Result.PASSED);
     }
@@ -101,8 +159,9 @@ class RolloutSweepTest {
     @Test
     void losesTheSessionsOnUnreachableHostsWithoutAHold() {
         Plan plan = new Plan(0, Style.SURGE, Kind.CUT_OLD_FROM_NEW, Moment.BEFORE_START, 0, 100);
+        Setup setup = new Setup(StartHold.OFF, Probe.HEALTH_CHECK, 0);
 
-        Result result = Simulation.call(1, simulation -> new Rollout(simulation, plan, StartHold.OFF, 0).run());
+        Result result = Simulation.call(1, simulation -> new Rollout(simulation, plan, setup).run());
 
         assertThat(result).isEqualTo(Result.SESSIONS_LOST);
     }

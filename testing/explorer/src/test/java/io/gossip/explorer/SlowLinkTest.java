@@ -59,6 +59,7 @@ class SlowLinkTest {
 
             assertThat(stateBytes(simulation, added)).isGreaterThan(STATE_BYTES * 9 / 10);
             assertThat(simulation.network().sentBytes() - sentBefore).isLessThan(STATE_BYTES * 3 / 2);
+            simulation.await(added.ready());
             cluster.powerOff(leader);
             cluster.sleep(5);
             assertThat(cluster.add(2, 1)).isEqualTo(6);
@@ -102,8 +103,8 @@ class SlowLinkTest {
     }
 
     private static long stateBytes(Simulation simulation, Member member) {
-        return simulation.await(member.call(vertx ->
-                Ports.group(Objects.requireNonNull(member.node())).orElseThrow().bytes()));
+        return simulation.await(
+                Ports.group(Objects.requireNonNull(member.node())).orElseThrow().bytes());
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.junit.internal.simulation.Timeline;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
@@ -39,7 +40,7 @@ class StartHoldTest {
     @ParameterizedTest
     @ValueSource(ints = {4, 20})
     void aRollingUpdateKeepsTheQuorumAlthoughAVoterIsCutOff(int seconds) {
-        run(StartHold.MEMBERS, cluster -> {
+        run(cluster -> {
             cluster.form();
             cluster.stop(0);
             cluster.cutOff(2).endAfter(ofSeconds(seconds));
@@ -56,19 +57,16 @@ class StartHoldTest {
 
     @Test
     void membersThatCannotReachTheClusterAreHeldAndBootstrapNoRival() {
-        run(StartHold.SEEDS, cluster -> {
+        run(cluster -> {
             cluster.form();
             Fault partition = cluster.cutOff(0, 1, 2);
             List<Member> added = List.of(cluster.start(3), cluster.start(4));
-            cluster.sleep(75);
+            cluster.sleep(330);
 
             for (Member member : added) {
-                assertThat(member.ready().succeeded()).isTrue();
+                assertThat(member.ready().isComplete()).isFalse();
                 assertThat(kinds(member)).contains(Kind.START_HELD).noneMatch(Kind::needsRestart);
-                assertThat(cluster.simulation
-                                .await(member.call(
-                                        vertx -> ConsistentData.of(vertx).status()))
-                                .group())
+                assertThat(GroupAdmin.status(cluster.simulation, member).group())
                         .isNull();
             }
             partition.end();
@@ -80,7 +78,7 @@ class StartHoldTest {
 
     @Test
     void aMemberStaysHeldWhileItsSeedNodesAreLiveWithoutTheirKeys() {
-        run(StartHold.SEEDS, cluster -> {
+        run(cluster -> {
             cluster.listSeeds(4);
             Member plain = cluster.hosts.get(3).startNode(new GossipNodeOptions(cluster.options));
             cluster.form();
@@ -104,7 +102,7 @@ class StartHoldTest {
 
     @Test
     void aHeldMemberThatMeetsTheClusterThroughTheFallbackWaitsForAllEntries() {
-        run(StartHold.SEEDS, cluster -> {
+        run(cluster -> {
             cluster.options.setExpectedMembers(null);
             IntStream.range(0, 3).forEach(cluster::start);
             cluster.sleep(5);
@@ -122,7 +120,7 @@ class StartHoldTest {
 
     @Test
     void aVoterThatNeedsLongForTheStateIsReadyOnlyWhenItVotes() {
-        run(StartHold.MEMBERS, cluster -> {
+        run(cluster -> {
             cluster.form();
             for (int i = 0; i < 120; i++) {
                 cluster.put("large", "key" + i, "x".repeat(100_000));
@@ -140,42 +138,70 @@ class StartHoldTest {
 
     @Test
     void aNewMemberIsHeldThroughAnOutageOfTheNameServer() {
-        run(StartHold.SEEDS, cluster -> {
+        run(cluster -> {
             cluster.form();
             Fault outage = cluster.simulation.nameServer().fail("members.test");
             Member added = cluster.start(3);
-            cluster.sleep(100);
-            assertThat(isReady(added)).isFalse();
+            cluster.sleep(330);
+            assertThat(reason(added)).contains("[members.test:7280] fail");
 
             outage.end();
 
-            assertThat(cluster.secondsUntilReady(added)).isLessThan(65);
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(10);
             cluster.assertDataAt(added);
         });
     }
 
     @Test
-    void byDefaultAMemberWithSilentSeedsIsReadyAndNamesTheSetting() {
-        run(StartHold.MEMBERS, cluster -> {
+    void aHeldMemberLogsItsReasonEachHalfMinute() {
+        run(cluster -> {
             cluster.form();
-            Fault partition = cluster.cutOff(3);
+            cluster.cutOff(3);
             Member added = cluster.start(3);
+            cluster.sleep(100);
 
-            assertThat(cluster.secondsUntilReady(added)).isLessThan(4);
-            assertThat(problems(added))
-                    .anyMatch(problem -> problem.kind() == Kind.SEEDS_SILENT
-                            && problem.message().contains("start-hold=seeds"));
+            assertThat(cluster.log(added, "START_HELD"))
+                    .hasSize(4)
+                    .allSatisfy(line -> assertThat(line.text())
+                            .endsWith(reason(added))
+                            .contains(cluster.hosts.get(0).gossipAddress(), "network", "start-hold=off"));
+        });
+    }
 
-            partition.end();
-            cluster.sleep(10);
-            assertThat(problems(added)).isEmpty();
+    @Test
+    void aMemberWithAWrongClusterIdSaysSo() {
+        run(cluster -> {
+            cluster.form();
+            cluster.options.setClusterId("other");
+            Member added = cluster.start(3);
+            cluster.sleep(40);
+
+            assertThat(reason(added)).contains("cluster id has been rejected", "cluster-id");
+        });
+    }
+
+    @Test
+    void aRestartOfTheGroupEndsTheHoldOfADurableSurvivor() {
+        run(cluster -> {
+            cluster.listSeeds(3);
+            cluster.options.setConsistentDataDir("/data");
+            cluster.form();
+            cluster.sleep(2);
+            cluster.hosts.subList(0, 3).forEach(Host::powerOff);
+            Member survivor = cluster.start(0);
+            assertThat(cluster.becomesReady(survivor, 60)).isFalse();
+
+            GroupAdmin.restart(cluster.simulation, survivor);
+
+            assertThat(cluster.secondsUntilReady(survivor)).isLessThan(3);
+            assertThat(cluster.increment(survivor)).isEqualTo(2);
         });
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLostQuorumLeavesOneMemberInService(boolean crashes) {
-        run(StartHold.MEMBERS, cluster -> {
+        run(cluster -> {
             cluster.form();
             cluster.loseQuorum();
             Member added = cluster.start(3);
@@ -193,43 +219,36 @@ class StartHoldTest {
         });
     }
 
-    /** With a blocked port, the serving members see nothing wrong with their group. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void replacementsBecomeReadyAlthoughEachIsKilledAfterAMinute(boolean isPortBlocked) {
-        run(StartHold.MEMBERS, cluster -> {
+    @Test
+    void aReplacementAfterALostQuorumWaitsUntilTheGroupIsRestarted() {
+        run(cluster -> {
             cluster.form();
-            if (isPortBlocked) {
-                cluster.hosts.get(3).block(Port.PEER);
-            } else {
-                cluster.loseQuorum();
-                cluster.sleep(130);
-            }
-
-            int kills = 0;
+            cluster.loseQuorum();
             Member added = cluster.start(3);
-            for (; kills < 10 && !cluster.becomesReady(added, 60); kills++) {
-                added.kill();
-                added = cluster.start(3);
-            }
+            assertThat(cluster.becomesReady(added, 330)).isFalse();
+            assertThat(reason(added)).contains(cluster.hosts.get(0).gossipAddress(), "gossip group restart");
 
-            assertThat(kills).isEqualTo(isPortBlocked ? 5 : 2);
-            assertThat(kinds(added)).contains(Kind.MISSING_VOTER);
-            assertThat(cluster.secondsUntilReady(cluster.start(4))).isLessThan(15);
+            cluster.simulation.await(
+                    cluster.member(2).call(vertx -> ConsistentData.of(vertx).restart(false)));
+
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(10);
+            cluster.assertDataAt(added);
         });
     }
 
     @Test
-    void aMemberThatCannotReachAWorkingGroupEndsNoOtherHold() {
-        run(StartHold.MEMBERS, cluster -> {
+    void aMemberThatCannotReachTheVotersIsHeldHoweverOftenItIsRestarted() {
+        run(cluster -> {
             cluster.form();
-            cluster.hosts.get(3).block(Port.PEER);
-            cluster.secondsUntilReady(cluster.start(3));
-            cluster.sleep(10);
-            cluster.stop(0);
-            cluster.cutOff(2);
+            Fault firewall = cluster.hosts.get(3).block(Port.PEER);
+            for (int attempt = 0; attempt < 7; attempt++) {
+                Member added = cluster.start(3);
+                assertThat(cluster.becomesReady(added, 60)).isFalse();
+                added.kill();
+            }
+            firewall.end();
 
-            assertThat(cluster.becomesReady(cluster.start(4), 20)).isFalse();
+            assertThat(cluster.secondsUntilReady(cluster.start(3))).isLessThan(10);
         });
     }
 
@@ -246,10 +265,11 @@ class StartHoldTest {
 
     @Test
     void aMemberWhoseHoldHasEndedCountsAsServing() {
-        run(StartHold.SEEDS, cluster -> {
-            cluster.seeds("absent");
+        run(cluster -> {
+            cluster.seeds("oneOff");
 
             assertThat(cluster.secondsUntilReady(cluster.start(0))).isBetween(30.0, 35.0);
+            assertThat(cluster.log(cluster.member(0), "starts alone")).hasSize(1);
             assertThat(cluster.secondsUntilReady(cluster.start(1))).isLessThan(1);
         });
     }
@@ -281,9 +301,9 @@ class StartHoldTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"name, 3", "refusing, 3", "self, 0", "absent, 33", "unresolved, 303", "stale, 303"})
-    void silentSeedsDelayTheFirstMemberByALimitedTime(String seeds, double seconds) {
-        run(StartHold.SEEDS, cluster -> {
+    @CsvSource({"name, 3", "refusing, 3", "self, 0", "oneOff, 33", "unknown, 33"})
+    void seedsThatLookLikeAFirstStartDelayTheFirstMemberByALimitedTime(String seeds, double seconds) {
+        run(cluster -> {
             cluster.seeds(seeds);
 
             assertThat(cluster.secondsUntilReady(cluster.start(0))).isBetween(seconds, seconds + 0.5);
@@ -291,28 +311,50 @@ class StartHoldTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"name", "refusing", "self", "absent", "unresolved", "stale"})
-    void theDefaultDelaysNoFirstStartAndNoRestartOfAllMembers(String seeds) {
-        List<Double> without = startTimes(StartHold.OFF, seeds);
-        List<Double> with = startTimes(GossipNodeOptions.DEFAULT_START_HOLD, seeds);
-
-        // The runs differ in their random network delays.
-        assertThat(with).zipSatisfy(without, (held, free) -> assertThat(held).isLessThan(free + 0.15));
-    }
-
-    private static List<Double> startTimes(StartHold level, String seeds) {
-        List<Double> seconds = new ArrayList<>();
+    @CsvSource({"MEMBERS, twoOff", "MEMBERS, stale", "MEMBERS, outage", "SEEDS, unknown", "STRICT, oneOff"})
+    void otherSeedsHoldItUntilItIsStartedWithoutAHold(StartHold level, String seeds) {
         run(level, cluster -> {
             cluster.seeds(seeds);
-            IntStream.range(0, 3).forEach(host -> seconds.add(cluster.secondsUntilReady(cluster.start(host))));
-            cluster.sleep(3);
-            cluster.members.forEach(Member::kill);
-            List<Member> restarted =
-                    IntStream.range(0, 3).mapToObj(cluster::start).toList();
-            seconds.add(
-                    restarted.stream().mapToDouble(cluster::secondsUntilReady).sum());
+            Member first = cluster.start(0);
+            assertThat(cluster.becomesReady(first, 330)).isFalse();
+
+            first.kill();
+            cluster.options.setStartHold(StartHold.OFF);
+
+            assertThat(cluster.secondsUntilReady(cluster.start(0))).isLessThan(4);
         });
-        return seconds;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBERS, true", "SEEDS, false"})
+    void aMajorityOfTheSeedNodesEndsTheDefaultHold(StartHold level, boolean isReady) {
+        run(level, cluster -> {
+            cluster.seeds("twoOff");
+            List<Member> two = List.of(cluster.start(0), cluster.start(1));
+            assertThat(cluster.becomesReady(two.get(0), 60)).isFalse();
+
+            cluster.start(2);
+
+            assertThat(cluster.members).allMatch(member -> cluster.becomesReady(member, 10) == isReady);
+        });
+    }
+
+    @Test
+    void plainSeedNodesMakeNoMajority() {
+        run(cluster -> {
+            cluster.seeds("twoOff");
+            cluster.hosts.subList(1, 3).forEach(host -> host.startNode(new GossipNodeOptions(cluster.options)));
+
+            assertThat(cluster.becomesReady(cluster.start(0), 60)).isFalse();
+        });
+    }
+
+    private static void run(Consumer<Cluster> body) {
+        run(GossipNodeOptions.DEFAULT_START_HOLD, body);
+    }
+
+    private static String reason(Member member) {
+        return Health.holdReason(Objects.requireNonNull(member.node())).orElse("");
     }
 
     private static void run(StartHold level, Consumer<Cluster> body) {
@@ -364,14 +406,16 @@ class StartHoldTest {
                 case "name" -> {}
                 case "self" -> listSeeds(1);
                 case "refusing" -> listSeeds(3);
-                case "absent" -> listSeeds(5);
+                case "oneOff" -> listSeeds(4);
+                case "twoOff" -> listSeeds(5);
+                case "unknown" -> options.setSeedNodes(List.of("unknown.test:7280"));
                 case "stale" -> stale.addAll(lost);
-                case "unresolved" -> simulation.nameServer().fail("members.test");
+                case "outage" -> simulation.nameServer().fail("members.test");
                 default -> throw new IllegalArgumentException(kind);
             }
         }
 
-        private void listSeeds(int count) {
+        void listSeeds(int count) {
             options.setSeedNodes(
                     hosts.stream().limit(count).map(Host::gossipAddress).toList());
         }
@@ -400,7 +444,7 @@ class StartHoldTest {
                     .call(vertx -> vertx.sharedData().getAsyncMap(map).compose(found -> found.put(key, value))));
         }
 
-        private long increment(Member member) {
+        long increment(Member member) {
             return simulation.await(member.call(
                     vertx -> vertx.sharedData().getCounter("counter").compose(Counter::incrementAndGet)));
         }
@@ -409,6 +453,13 @@ class StartHoldTest {
             Member member = hosts.get(host).start(new GossipNodeOptions(options));
             members.add(member);
             return member;
+        }
+
+        List<Timeline.Entry> log(Member member, String text) {
+            return simulation.timeline().entries().stream()
+                    .filter(entry -> member.toString().equals(entry.member())
+                            && entry.text().contains(text))
+                    .toList();
         }
 
         Member member(int index) {

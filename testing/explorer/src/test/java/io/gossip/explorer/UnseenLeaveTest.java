@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
+import io.gossip.transport.StartHold;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +25,7 @@ class UnseenLeaveTest {
             Member heir = fleet.data.get(0);
             List<Member> others = List.copyOf(fleet.data.subList(1, 4));
             Host host = fleet.newHost("data");
+            fleet.options.setStartHold(StartHold.OFF); // the leaver may have to serve without having met anybody
             Member leaver = fleet.launch(host);
             if (wasKnown) {
                 fleet.simulation.sleep(ofSeconds(5));

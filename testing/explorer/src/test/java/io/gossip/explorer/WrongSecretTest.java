@@ -8,13 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
-import io.gossip.consistent.ConsistentData;
-import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -26,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shows {@code hold-isolated} with whole members, in virtual time. Each letter stands for a secret, and the first one encrypts. */
+/** Shows the hold for a wrong secret with whole members, in virtual time. Each letter stands for a secret, and the first one encrypts. */
 @Tag("slow")
 class WrongSecretTest {
     private static final String SESSIONS = "vertx-web.sessions";
@@ -180,7 +176,7 @@ class WrongSecretTest {
             Member worker = cluster.startLite("a");
             cluster.simulation.sleep(ofSeconds(20));
             assertThat(worker.ready().succeeded()).isTrue();
-            assertThat(reason(worker)).contains("no data member", "hold-isolated=false");
+            assertThat(reason(worker)).contains("no data member", "start-hold=off");
 
             List<Member> data = cluster.form("a");
             cluster.awaitReady(List.of(worker));
@@ -189,21 +185,6 @@ class WrongSecretTest {
 
             assertThat(kinds(worker)).contains(Kind.NO_DATA_MEMBERS);
             assertThat(isReady(worker)).isTrue();
-        });
-    }
-
-    @Test
-    void withoutHoldIsolatedAHoldKeepsItsLimitButGivesTheReason() {
-        run(cluster -> {
-            Defaults.V0_6.applyTo(cluster.shared);
-            cluster.awaitReady(cluster.startAll("a"));
-            Member wrong = cluster.start("b");
-            Member worker = cluster.startLite("b");
-            cluster.simulation.sleep(ofSeconds(25));
-
-            assertThat(reason(wrong)).contains("another secret");
-            assertThat(isReady(worker)).isTrue();
-            cluster.awaitReady(List.of(wrong));
         });
     }
 
@@ -231,10 +212,7 @@ class WrongSecretTest {
     }
 
     private static String reason(Member member) {
-        return problems(member).stream()
-                .filter(problem -> problem.kind() == Kind.START_HELD)
-                .map(Problem::message)
-                .collect(Collectors.joining());
+        return Health.holdReason(Objects.requireNonNull(member.node())).orElse("");
     }
 
     private static boolean isReady(Member member) {
@@ -245,10 +223,8 @@ class WrongSecretTest {
     private final class Cluster {
         final Simulation simulation;
         final List<Member> listed = new ArrayList<>();
-        final GossipNodeOptions shared = new GossipNodeOptions()
-                .setStartHold(StartHold.SEEDS)
-                .setExpectedMembers(3)
-                .addSeedNode("members.test:7280");
+        final GossipNodeOptions shared =
+                new GossipNodeOptions().setExpectedMembers(3).addSeedNode("members.test:7280");
         private int hosts;
 
         Cluster(Simulation simulation) {
@@ -311,13 +287,10 @@ class WrongSecretTest {
         void assertHeldAfter(int seconds, List<Member> members) {
             simulation.sleep(ofSeconds(seconds));
             for (Member member : members) {
-                assertThat(reason(member)).contains("another secret", "hold-isolated", "start-hold=members");
+                assertThat(reason(member)).contains("another secret", "start-hold=off");
                 assertThat(kinds(member)).noneMatch(Kind::needsRestart);
-                assertThat(simulation
-                                .await(member.call(
-                                        vertx -> ConsistentData.of(vertx).status()))
-                                .group())
-                        .isNull();
+                assertThat(member.ready().isComplete()).isFalse();
+                assertThat(GroupAdmin.status(simulation, member).group()).isNull();
             }
         }
 

@@ -28,9 +28,16 @@ public interface GroupPort {
      * Returns a future that completes when this member has replaced a missing voter, or when the group lacks none, has no
      * quorum or does not exist. It has no time limit, and is complete at once on a member whose stored group has neither a leader nor an election.
      *
-     * @param isPatient whether to wait also for a quorum that silent voters can restore, and for voters that are leaving
+     * @param isPatient whether to wait also for a quorum that silent voters can restore, for voters that are leaving, and with an
+     *     empty directory, beside a voter that has the only data of a group without a quorum
      */
     Future<Void> awaitVoters(boolean isPatient);
+
+    /** {@return the voters that {@link #awaitVoters} is known to wait for, with their addresses} Call it on the node's context. */
+    List<String> absentVoters();
+
+    /** {@return whether an operator has restarted or restored the group at this member} Call it on the node's context. */
+    boolean hasRestartedGroup();
 
     /**
      * Hands over the vote of a member whose process exits, while it stays a client. Call it on the node's context.

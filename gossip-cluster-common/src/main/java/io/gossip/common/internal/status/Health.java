@@ -72,6 +72,14 @@ public final class Health {
         });
     }
 
+    /** {@return why the member is held, with the likely causes and the way out; empty if it is not held} */
+    public static Optional<String> holdReason(GossipNode node) {
+        return problems(node).stream()
+                .filter(problem -> problem.kind() == Kind.START_HELD)
+                .map(Problem::message)
+                .findFirst();
+    }
+
     /** {@return whether a member with these problems may receive requests} */
     public static boolean isReady(List<Problem> problems) {
         return problems.stream().noneMatch(problem -> problem.kind().isDown());

@@ -104,7 +104,6 @@ public final class ClusterManagerRuntime {
     private final MapKindConflictDetector mapConflicts;
     private final JoinSyncBarrier joinBarrier;
     private final HoldBarrier hold;
-    private final OutageReporter outage;
     private final StateVersionAckTracker announcements;
     private final StateVersionAckTracker registrations;
     private final StateVersionAckTracker closing;
@@ -143,8 +142,7 @@ public final class ClusterManagerRuntime {
         mapOperations = new LocalReplicaMapAccess(node, context, maps, fallbackWrites, statusRecorder);
         mapConflicts = new MapKindConflictDetector(NodeInternals.of(node).members());
         joinBarrier = new JoinSyncBarrier(context, node, members, maps, statusRecorder);
-        hold = new HoldBarrier(context, node, maps, controlKeys, statusRecorder);
-        outage = new OutageReporter(NodeInternals.of(node).members(), maps, controlKeys);
+        hold = new HoldBarrier(context, node, maps, controlKeys);
     }
 
     private StateVersionAckTracker tracker(Operation operation, Duration timeout, Supplier<Set<NodeIdentity>> readers) {
@@ -256,7 +254,6 @@ public final class ClusterManagerRuntime {
     private void onTick() {
         mapOperations.resume();
         joinBarrier.tick();
-        outage.tick();
         acknowledgeJoins();
     }
 
@@ -301,7 +298,7 @@ public final class ClusterManagerRuntime {
         });
     }
 
-    /** Ends the start, after the node has joined the Raft group, if it does. The member may still be {@linkplain Hold held}. */
+    /** Ends the start, after the node has joined the Raft group, if it does. A data member waits here while it is {@linkplain Hold held}. */
     public Future<Void> finishStart() {
         return runOnNode(access -> {
             GroupCheck group = new GroupCheck(node::group, maps.replica()::runningMillis);
@@ -318,10 +315,7 @@ public final class ClusterManagerRuntime {
                             group::problem),
                     List.of(announcements, registrations),
                     fallbackWrites);
-            return hold.await(access, () -> {
-                statusRecorder.useSource(status);
-                outage.watch(group);
-            });
+            return hold.await(access, () -> statusRecorder.useSource(status));
         });
     }
 

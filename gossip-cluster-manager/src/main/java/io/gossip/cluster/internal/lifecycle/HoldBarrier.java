@@ -8,10 +8,10 @@ import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.internal.status.GroupPort;
 import io.gossip.common.internal.status.ManagerPort;
 import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
-import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.NodeIdentity;
@@ -23,6 +23,7 @@ import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +42,11 @@ final class HoldBarrier {
     private final GossipNode node;
     private final MapReplicationRuntime maps;
     private final ControlKeyWriter keys;
-    private final ClusterManagerStatusRecorder statusRecorder;
     private final StartHold level;
+
+    /** Whether this is a data member with a hold. Only such a member announces it, and probes its seed nodes. */
+    private final boolean guardsData;
+
     private final SeedWatch seeds;
     private final Roles roles;
     private final Promise<Void> started = Promise.promise();
@@ -58,25 +62,20 @@ final class HoldBarrier {
     private @Nullable Hold hold;
     private boolean hasMetSeed;
 
-    HoldBarrier(
-            Context context,
-            GossipNode node,
-            MapReplicationRuntime maps,
-            ControlKeyWriter keys,
-            ClusterManagerStatusRecorder statusRecorder) {
+    HoldBarrier(Context context, GossipNode node, MapReplicationRuntime maps, ControlKeyWriter keys) {
         this.context = context;
         this.node = node;
         this.maps = maps;
         this.keys = keys;
-        this.statusRecorder = statusRecorder;
-        level = node.options().isLiteMember() ? StartHold.OFF : node.options().getStartHold();
+        level = node.options().getStartHold();
+        guardsData = level != StartHold.OFF && !node.options().isLiteMember();
         roles = new Roles(NodeInternals.of(node).members());
-        seeds = new SeedWatch(node, Environment.of(context.owner()), level == StartHold.STRICT);
+        seeds = new SeedWatch(node, Environment.of(context.owner()), level);
     }
 
     /** Must precede the join, so that two new members do not take each other for the cluster. */
     void begin(ClusterAccess access) {
-        if (level != StartHold.OFF) {
+        if (guardsData) {
             keys.set(access, ManagerPort.HELD_KEY, Optional.of(""));
         }
         node.termination().onComplete(ended -> fail("it was closed"));
@@ -94,11 +93,11 @@ final class HoldBarrier {
      * Must be called after the node has joined the Raft group, if it does.
      *
      * @param onChange called when the member is held or released
-     * @return completes when the start may end, which can be before the member is ready
+     * @return completes when the start may end, which for a lite member can be before it is ready
      */
     Future<Void> await(ClusterAccess access, Runnable onChange) {
         publishStatus = onChange;
-        hold = new Hold(level, Hold.Isolation.of(node.options()), maps.replica().runningMillis());
+        hold = new Hold(level, node.options().isLiteMember(), maps.replica().runningMillis());
         callRoll(others(serving()));
         step(access);
         return started.future();
@@ -107,7 +106,7 @@ final class HoldBarrier {
     private void poll() {
         node.withState(access -> {
                     if (!node.termination().isComplete() && step(access)) {
-                        if (level != StartHold.OFF && !isServing() && needsSeeds()) {
+                        if (guardsData && needsSeeds()) {
                             seeds.poll(access, hold != null);
                         }
                         TimerHandleFactory.setTimer(context, POLL_MILLIS, this::poll);
@@ -118,17 +117,16 @@ final class HoldBarrier {
     }
 
     private boolean needsSeeds() {
-        return serving().isEmpty() || (hold != null && hold.awaitsSecret());
+        return serving().isEmpty() || (hold != null && hold.state() == Hold.State.HELD_FOR_SEEDS);
     }
 
     /** {@return whether further steps are needed} */
     private boolean step(ClusterAccess access) {
         Hold machine = hold;
-        if (machine == null) {
-            return true;
+        if (machine == null || machine.isServing()) {
+            return machine == null;
         }
         Hold.State before = machine.state();
-        boolean wasServing = machine.isServing();
         List<GossipedReplicationPeerInfo> serving = serving();
         Hold.Others others = others(serving);
         updateCopied(serving);
@@ -138,17 +136,25 @@ final class HoldBarrier {
         Hold.Facts facts = new Hold.Facts(
                 others,
                 hasMetSeed,
-                hasEntriesOf(serving),
+                uncopied(serving),
                 rollCall.succeeded(),
-                seeds.silence(access, before == Hold.State.HELD_FOR_SEEDS),
+                Ports.group(node).map(GroupPort::absentVoters).orElse(List.of()),
+                seeds.silence(
+                        access,
+                        before == Hold.State.HELD_FOR_SEEDS,
+                        maps.others().stream()
+                                .filter(GossipedReplicationPeerInfo::isPresent)
+                                .count()),
                 NodeInternals.of(node).members().self().announces(EventBusReservedKeys.CLOSING));
         Answer answer = machine.step(facts, maps.replica().runningMillis());
-        maps.replica().setAwaitsEntries(answer instanceof Answer.Wait && !facts.hasEntries());
+        maps.replica()
+                .setAwaitsEntries(
+                        answer instanceof Answer.Wait && !facts.uncopied().isEmpty());
         if (answer instanceof Answer.Fail failure) {
             fail(failure.reason());
             return false;
         }
-        if (machine.isServing() && !wasServing && level != StartHold.OFF) {
+        if (machine.isServing() && guardsData) {
             release(access, facts);
         }
         if (machine.state() != before) {
@@ -160,16 +166,17 @@ final class HoldBarrier {
         if (!machine.delaysStart()) {
             started.tryComplete();
         }
-        return machine.state() != Hold.State.SERVING;
+        return !machine.isServing();
     }
 
     private void release(ClusterAccess access, Hold.Facts facts) {
         keys.set(access, ManagerPort.HELD_KEY, Optional.empty());
-        if (!facts.hasEntries()) {
-            statusRecorder.timedOut(
-                    Operation.JOIN,
-                    () -> "This member is ready without the map entries of the others, because"
-                            + " start-hold has reached its limit. Stop no other member, and check that they reach each other's peer-port");
+        if (facts.others() == Hold.Others.NONE && facts.seeds().cluster() == SeedSilence.Cluster.POSSIBLE) {
+            ClusterManagerStatusRecorder.LOG.log(
+                    Level.WARNING,
+                    "This member starts alone, because " + facts.seeds().observation()
+                            + ", as at a first start. If other members are running, stop none until this one has"
+                            + " met them. " + facts.seeds().advice());
         }
     }
 
@@ -179,7 +186,7 @@ final class HoldBarrier {
     }
 
     private void callRoll(Hold.Others others) {
-        boolean mayHold = level == StartHold.STRICT || (level != StartHold.OFF && others == Hold.Others.SERVING);
+        boolean mayHold = guardsData && (others == Hold.Others.SERVING || level == StartHold.STRICT);
         Ports.group(node).ifPresent(group -> {
             rollCall = group.awaitVoters(mayHold);
             // The roll call can end within a step of the node.
@@ -201,7 +208,10 @@ final class HoldBarrier {
         met.addAll(serving);
         met.removeIf(peer -> peer.member().hasLeft() || !peer.member().isListed());
         if (!serving.isEmpty()) {
-            return serving.stream().anyMatch(OutageReporter::isOverdueAt) ? Hold.Others.OVERDUE : Hold.Others.SERVING;
+            return Hold.Others.SERVING;
+        }
+        if (Ports.group(node).filter(GroupPort::hasRestartedGroup).isPresent()) {
+            return Hold.Others.GIVEN_UP;
         }
         boolean haveCrashed =
                 !met.isEmpty() && met.stream().allMatch(peer -> peer.member().isProbablyGone());
@@ -218,8 +228,11 @@ final class HoldBarrier {
         serving.stream().filter(this::hasPublished).forEach(peer -> copied.add(peer.identity()));
     }
 
-    private boolean hasEntriesOf(List<GossipedReplicationPeerInfo> serving) {
-        return serving.stream().allMatch(peer -> copied.contains(peer.identity()));
+    private List<NodeIdentity> uncopied(List<GossipedReplicationPeerInfo> serving) {
+        return serving.stream()
+                .map(GossipedReplicationPeerInfo::identity)
+                .filter(identity -> !copied.contains(identity))
+                .toList();
     }
 
     private boolean hasPublished(GossipedReplicationPeerInfo peer) {

@@ -1,56 +1,115 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
+import io.gossip.cluster.internal.status.MemberNamesAbbreviator;
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.StartHold;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The evidence from silent seed nodes about a cluster that this member cannot reach.
+ * The evidence from the seed nodes about a cluster that this member cannot reach.
  *
- * @param text the evidence, as a clause
- * @param hasOtherSecret whether one of them sends datagrams under another secret
+ * @param silent the seed addresses that a partition may hide
+ * @param pending the seed nodes that are live, but whose keys cannot show yet whether they serve
+ * @param reached the number of live seed nodes, but at most that of the live data members. Both include this member
+ * @param isAlone whether no other member is live, except lite ones
+ * @param failedLookups the seed names, and the seed source, whose lookups get no answer
+ * @param emptyLookups those that have answered without an address, if that leaves this member without any seed node
+ * @param otherSecret the silent seed nodes that send datagrams under another secret
+ * @param isClusterIdRejected whether seed nodes are silent, and somebody has rejected this member's cluster id. A stale address
+ *     can cause that too, so it only changes the text.
  */
-record SeedSilence(Cluster cluster, String text, boolean hasOtherSecret) {
-    static final SeedSilence NONE = new SeedSilence(Cluster.UNLIKELY, "", false);
-
-    /** A name that works lists at least this member, so the name server is probably down. */
-    static final SeedSilence UNRESOLVED = new SeedSilence(Cluster.LIKELY, "no seed name resolves", false);
-
-    private static final int MAX_LISTED = 5;
+record SeedSilence(
+        StartHold level,
+        List<GossipAddress> silent,
+        List<GossipAddress> pending,
+        int reached,
+        boolean isAlone,
+        List<String> failedLookups,
+        List<String> emptyLookups,
+        List<GossipAddress> otherSecret,
+        boolean isClusterIdRejected) {
 
     enum Cluster {
         UNLIKELY,
         /** A first start often looks the same. */
         POSSIBLE,
-        /** A name, unlike a static list, usually follows the processes that are running. */
         LIKELY
     }
 
-    /**
-     * Weighs silent addresses.
-     *
-     * @param answers the addresses of each seed name, and of the seed source
-     * @param countsOne whether a single address counts, which is otherwise taken for a lost host or a load balancer
-     */
-    static SeedSilence of(List<GossipAddress> silent, List<List<GossipAddress>> answers, boolean countsOne) {
-        if (silent.size() < (countsOne ? 1 : 2)) {
-            return NONE;
+    Cluster cluster() {
+        int missing = silent.size() + failedLookups.size();
+        // A single address may be a lost host or a load balancer, but a failed lookup can hide any number of members.
+        boolean areSeveral = missing > 1 || !failedLookups.isEmpty();
+        boolean isLikely = switch (level) {
+            case OFF, MEMBERS -> areSeveral && missing >= reached;
+            case SEEDS -> areSeveral || !emptyLookups.isEmpty();
+            case STRICT -> missing > 0 || !emptyLookups.isEmpty();
+        };
+        if (isLikely || !pending.isEmpty()) {
+            return Cluster.LIKELY;
         }
-        boolean shareName = answers.stream()
-                .anyMatch(answer ->
-                        answer.stream().filter(silent::contains).limit(2).count() == 2);
-        return new SeedSilence(shareName ? Cluster.LIKELY : Cluster.POSSIBLE, name(silent) + " do not respond", false);
+        return isAlone && (missing > 0 || !emptyLookups.isEmpty()) ? Cluster.POSSIBLE : Cluster.UNLIKELY;
     }
 
-    /** {@return this evidence with its cause, if there are silent seed nodes that send under another secret} */
-    SeedSilence withOtherSecretAt(List<GossipAddress> seeds) {
-        return seeds.isEmpty()
-                ? this
-                : new SeedSilence(cluster, name(seeds) + " use another secret, or only one side encrypts", true);
+    boolean hasOtherSecret() {
+        return !otherSecret.isEmpty();
     }
 
-    private static String name(List<GossipAddress> seeds) {
-        return "the seed nodes " + seeds.stream().limit(MAX_LISTED).toList()
-                + (seeds.size() > MAX_LISTED ? " and others" : "");
+    /** {@return the evidence as clauses; empty if there is none} */
+    String observation() {
+        List<String> clauses = new ArrayList<>();
+        add(clauses, "the seed nodes ", otherSecret, " use another secret, or only one side encrypts");
+        add(clauses, "the seed nodes ", unexplained(), " do not respond");
+        add(clauses, "the keys of the seed nodes ", pending, " have not arrived");
+        add(clauses, "the lookups of ", failedLookups, " fail");
+        add(clauses, "the lookups of ", emptyLookups, " find no address");
+        if (isClusterIdRejected) {
+            clauses.add("this member's cluster id has been rejected");
+        }
+        return String.join(", and ", clauses);
+    }
+
+    /** {@return the likely causes of that evidence and their remedies, as sentences} */
+    String advice() {
+        List<String> sentences = new ArrayList<>();
+        if (hasOtherSecret()) {
+            sentences.add("Correct the secret-file, or undo the update");
+        }
+        if (isClusterIdRejected) {
+            sentences.add("Compare cluster-id with that of the running members");
+        }
+        if (!unexplained().isEmpty() || !pending.isEmpty()) {
+            sentences.add("Check the network (UDP), the secret and the cluster id."
+                    + " Start the seed nodes that do not run, or remove them from seed");
+        }
+        if (!failedLookups.isEmpty()) {
+            sentences.add("Check DNS or the seed source; an earlier warning in the log has the error");
+        }
+        if (!emptyLookups.isEmpty()) {
+            sentences.add("Check seed, which should also list members that are not ready"
+                    + " (publishNotReadyAddresses in Kubernetes)");
+        }
+        return String.join(". ", sentences);
+    }
+
+    private List<GossipAddress> unexplained() {
+        return silent.stream().filter(seed -> !otherSecret.contains(seed)).toList();
+    }
+
+    private static void add(List<String> clauses, String before, List<?> subjects, String after) {
+        if (!subjects.isEmpty()) {
+            clauses.add(before + list(subjects) + after);
+        }
+    }
+
+    /** {@return the first few of these addresses or names, for a message} */
+    static String list(List<?> all) {
+        int more = all.size() - MemberNamesAbbreviator.MAX_LISTED;
+        return Explanation.name(
+                all.stream().limit(MemberNamesAbbreviator.MAX_LISTED).toList()
+                        + (more > 0 ? " and " + more + " more" : ""));
     }
 }

@@ -5,12 +5,15 @@ import io.gossip.common.internal.keys.PendingKeys;
 import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.StartHold;
+import io.gossip.transport.internal.discovery.SeedLookups;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** Collects the evidence for {@link SeedSilence} while a member is not ready. Confined to the context of the node. */
 final class SeedWatch {
@@ -21,15 +24,14 @@ final class SeedWatch {
     private final Environment environment;
     private final Presence presence;
     private final SeedProbe probe;
-    private final boolean isStrict;
+    private final StartHold level;
 
     private long polls;
 
-    /** With {@code isStrict}, every address without a member counts, because a firewall can refuse too. */
-    SeedWatch(GossipNode node, Environment environment, boolean isStrict) {
+    SeedWatch(GossipNode node, Environment environment, StartHold level) {
         this.node = node;
         this.environment = environment;
-        this.isStrict = isStrict;
+        this.level = level;
         presence = Presence.of(node);
         probe = new SeedProbe(node);
         node.termination().onComplete(ended -> probe.finishPortTests());
@@ -44,7 +46,7 @@ final class SeedWatch {
             if (isHeld) {
                 probe.contactSilent(access.seedAddresses());
             }
-            if (!isStrict) {
+            if (level != StartHold.STRICT) { // it trusts no closed port, because a firewall can refuse too
                 probe.testPorts(environment, probe.mayBeCutOff(access));
             }
         }
@@ -53,24 +55,42 @@ final class SeedWatch {
     /**
      * {@return the current evidence} Ends the port tests of the last poll. Once silent seed nodes hold the member, a seed node stays
      * silent until its keys can show whether it serves.
+     *
+     * @param dataPeers the number of other data members that are present. Plain seed nodes alone make no majority
      */
-    SeedSilence silence(ClusterAccess access, boolean isHeldForSeeds) {
+    SeedSilence silence(ClusterAccess access, boolean isHeldForSeeds, long dataPeers) {
+        SeedLookups lookups = NodeInternals.of(node).seedLookups();
+        // After a restart of all members, a name that lists only ready ones would otherwise hold them for ever.
+        Set<GossipAddress> withdrawn = level == StartHold.MEMBERS ? lookups.withdrawn() : Set.of();
+        List<GossipAddress> seeds = access.seedAddresses().stream()
+                .filter(seed -> !withdrawn.contains(seed) || presence.isLiveAt(seed))
+                .toList();
+        List<GossipAddress> unanswered =
+                level == StartHold.STRICT ? probe.mayBeCutOff(access, false) : probe.mayBeCutOff(access);
+        List<GossipAddress> silent = unanswered.stream().filter(seeds::contains).toList();
         List<GossipAddress> pending = isHeldForSeeds
                 ? PendingKeys.at(node, environment.nanoTime()).stream()
-                        .filter(access.seedAddresses()::contains)
+                        .filter(seeds::contains)
                         .filter(presence::isLiveAt)
                         .toList()
                 : List.of();
-        List<GossipAddress> silent = Stream.concat(probe.mayBeCutOff(access).stream(), pending.stream())
-                .toList();
-        List<List<GossipAddress>> answers = NodeInternals.of(node).seedAnswers();
-        boolean isUnresolved = access.seedAddresses().isEmpty()
-                && !answers.isEmpty()
-                && answers.stream().allMatch(List::isEmpty);
-        return isUnresolved && presence.isAlone()
-                ? SeedSilence.UNRESOLVED
-                : SeedSilence.of(silent, answers, isStrict || presence.isAlone() || !pending.isEmpty())
-                        .withOtherSecretAt(
-                                presence.silent(NodeInternals.of(node).seedsWithOtherSecret()));
+        long reached = seeds.stream()
+                .filter(seed -> presence.isLiveAt(seed) && !presence.isLiteAt(seed))
+                .count();
+        return new SeedSilence(
+                level,
+                silent,
+                pending,
+                1 + (int) Math.min(reached, dataPeers),
+                presence.isAlone(),
+                lookups.failed(),
+                lookups.areAllEmpty() && seeds.isEmpty() && presence.isAlone() ? lookups.empty() : List.of(),
+                presence.silent(NodeInternals.of(node).seedsWithOtherSecret()),
+                !silent.isEmpty() && isClusterIdRejected(access));
+    }
+
+    private static boolean isClusterIdRejected(ClusterAccess access) {
+        EngineStats.Traffic rejections = access.stats().received().get(EngineStats.DatagramType.BAD_CLUSTER);
+        return rejections != null && rejections.datagrams() > 0;
     }
 }

@@ -33,6 +33,9 @@ public final class ClusterManagerStatusRecorder {
 
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A held member may have no admin server, and its application has not started, so the log repeats the reason. */
+    private static final long HOLD_LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     /** The time for which a rejected write keeps the maps marked as full, unless it would fit by now. */
     private static final long REJECTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -74,6 +77,7 @@ public final class ClusterManagerStatusRecorder {
     private final Map<Operation, Long> timeouts = new EnumMap<>(Operation.class);
     private volatile @Nullable Source source;
     private Set<Kind> loggedKinds = EnumSet.noneOf(Kind.class);
+    private long holdLoggedAtNanos;
     private long rejectedWrites;
     private long rejectedGrowth;
     private long rejectedAtNanos;
@@ -141,9 +145,7 @@ public final class ClusterManagerStatusRecorder {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         for (Problem problem : current.problems()) {
             // The Raft group logs its own state.
-            if (problem.kind() != Kind.GROUP_UNAVAILABLE
-                    && kinds.add(problem.kind())
-                    && !loggedKinds.contains(problem.kind())) {
+            if (problem.kind() != Kind.GROUP_UNAVAILABLE && kinds.add(problem.kind()) && isDue(problem.kind())) {
                 log.log(Level.WARNING, problem.kind(), () -> problem.kind() + ": " + problem.message());
             }
         }
@@ -151,6 +153,15 @@ public final class ClusterManagerStatusRecorder {
         loggedKinds.forEach(kind -> log.log(Level.INFO, kind.name(), () -> kind + " is resolved"));
         loggedKinds = kinds;
         return current;
+    }
+
+    private boolean isDue(Kind kind) {
+        boolean isNew = !loggedKinds.contains(kind);
+        if (kind == Kind.START_HELD && (isNew || nanoClock.getAsLong() - holdLoggedAtNanos >= HOLD_LOG_PERIOD_NANOS)) {
+            holdLoggedAtNanos = nanoClock.getAsLong();
+            return true;
+        }
+        return isNew;
     }
 
     /** Records that an operation stopped waiting for other members. The snapshot shows it before this returns. */

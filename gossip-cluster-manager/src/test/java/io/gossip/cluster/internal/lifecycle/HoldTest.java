@@ -3,210 +3,170 @@ package io.gossip.cluster.internal.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.internal.lifecycle.Hold.Isolation;
 import io.gossip.cluster.internal.lifecycle.Hold.Others;
 import io.gossip.cluster.internal.lifecycle.Hold.State;
-import io.gossip.cluster.internal.lifecycle.SeedSilence.Cluster;
 import io.gossip.common.internal.lifecycle.Answer;
+import io.gossip.common.internal.status.Explanation;
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.transport.GossipNodeOptions;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.StartHold;
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
+/** Each word of a row is one fact. {@code silent} and {@code reached} stand for one seed node each, and can repeat. */
 class HoldTest {
-    private static Hold.Facts facts(Others others, boolean hasEntries, boolean hasVoters, Cluster cluster) {
-        return new Hold.Facts(
-                others,
-                others != Others.NONE,
-                hasEntries,
-                hasVoters,
-                new SeedSilence(cluster, "silence", false),
-                false);
-    }
+    private static final long DAY_MILLIS = 86_400_000;
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            # level | others  | entries | voters | cluster  | at s | state            | delays the start
-            OFF     | SERVING | true    | false  | UNLIKELY | 9    | STARTING         | true
-            OFF     | SERVING | true    | false  | UNLIKELY | 10   | SERVING          | false
-            OFF     | NONE    | true    | true   | LIKELY   | 0    | SERVING          | false
-            MEMBERS | SERVING | true    | true   | LIKELY   | 0    | SERVING          | false
-            MEMBERS | SERVING | false   | true   | UNLIKELY | 0    | HELD_FOR_ENTRIES | false
-            MEMBERS | SERVING | true    | false  | UNLIKELY | 299  | HELD_FOR_VOTERS  | false
-            MEMBERS | SERVING | true    | false  | UNLIKELY | 300  | SERVING          | false
-            MEMBERS | OVERDUE | true    | false  | UNLIKELY | 10   | SERVING          | false
-            MEMBERS | OVERDUE | false   | true   | UNLIKELY | 29   | HELD_FOR_ENTRIES | false
-            MEMBERS | OVERDUE | false   | true   | UNLIKELY | 30   | SERVING          | false
-            MEMBERS | NONE    | true    | false  | UNLIKELY | 10   | SERVING          | false
-            MEMBERS | NONE    | true    | true   | LIKELY   | 0    | SERVING_IN_DOUBT | false
-            SEEDS   | NONE    | true    | true   | UNLIKELY | 0    | SERVING          | false
-            SEEDS   | NONE    | true    | true   | POSSIBLE | 29   | HELD_FOR_SEEDS   | false
-            SEEDS   | NONE    | true    | true   | POSSIBLE | 30   | SERVING_IN_DOUBT | false
-            SEEDS   | NONE    | true    | true   | LIKELY   | 299  | HELD_FOR_SEEDS   | false
-            SEEDS   | NONE    | true    | true   | LIKELY   | 300  | SERVING_IN_DOUBT | false
-            SEEDS   | CRASHED | true    | false  | LIKELY   | 0    | SERVING_IN_DOUBT | false
-            STRICT  | NONE    | true    | true   | UNLIKELY | 0    | SERVING          | false
-            STRICT  | CRASHED | true    | true   | POSSIBLE | 9999 | HELD_FOR_SEEDS   | true
-            STRICT  | OVERDUE | true    | false  | UNLIKELY | 9999 | HELD_FOR_VOTERS  | true
-            """)
-    void holdsAsTheLevelAndTheFactsRequire(
-            StartHold level,
-            Others others,
-            boolean entries,
-            boolean voters,
-            Cluster cluster,
-            long seconds,
-            State state,
-            boolean delays) {
-        Hold hold = new Hold(level, Isolation.IGNORED, 0);
-        hold.step(facts(others, entries, voters, cluster), 0);
-
-        Answer answer = hold.step(facts(others, entries, voters, cluster), seconds * 1_000);
-
-        assertThat(hold.state()).isEqualTo(state);
-        assertThat(hold.delaysStart()).isEqualTo(delays);
-        assertThat(answer).isInstanceOf(hold.isServing() ? Answer.Proceed.class : Answer.Wait.class);
-        assertThat(hold.problem().filter(problem -> problem.kind().isDown()).isEmpty())
-                .isEqualTo(hold.isServing());
-    }
-
-    private static Hold.Facts otherSecret(Others others, Cluster cluster) {
-        return new Hold.Facts(
-                others, others != Others.NONE, true, true, new SeedSilence(cluster, "another secret", true), false);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            # level | setting | lite  | others  | cluster  | after five minutes
-            SEEDS   | true    | false | NONE    | LIKELY   | HELD_FOR_SEEDS
-            SEEDS   | true    | false | NONE    | UNLIKELY | HELD_FOR_SEEDS
-            SEEDS   | true    | false | SERVING | LIKELY   | SERVING
-            SEEDS   | true    | false | CRASHED | LIKELY   | SERVING
-            SEEDS   | false   | false | NONE    | LIKELY   | SERVING_IN_DOUBT
-            SEEDS   | false   | false | NONE    | UNLIKELY | SERVING
-            MEMBERS | true    | false | NONE    | LIKELY   | SERVING
-            SEEDS   | true    | true  | NONE    | UNLIKELY | HELD_FOR_DATA_MEMBER
-            STRICT  | true    | true  | NONE    | LIKELY   | HELD_FOR_DATA_MEMBER
-            SEEDS   | true    | true  | SERVING | LIKELY   | SERVING
-            SEEDS   | false   | true  | NONE    | LIKELY   | SERVING
-            MEMBERS | true    | true  | NONE    | LIKELY   | SERVING
-            """)
-    void anotherSecretHoldsAsTheSettingsRequire(
-            StartHold level, boolean setting, boolean lite, Others others, Cluster cluster, State state) {
-        GossipNodeOptions options = new GossipNodeOptions()
-                .setStartHold(level)
-                .setHoldIsolated(setting)
-                .setLiteMember(lite);
-        Hold hold = new Hold(lite ? StartHold.OFF : level, Isolation.of(options), 0);
-
-        hold.step(otherSecret(others, cluster), 0);
-        hold.step(otherSecret(others, cluster), Hold.LIMIT_MILLIS);
-
-        assertThat(hold.state()).isEqualTo(state);
-        assertThat(hold.delaysStart()).isFalse();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"SERVING, UNLIKELY, 300", "NONE, LIKELY, 300", "NONE, POSSIBLE, 30", "NONE, UNLIKELY, 2"})
-    void theLimitsBeginAgainAfterAWrongSecret(Others others, Cluster cluster, long seconds) {
-        Hold hold = new Hold(StartHold.SEEDS, Isolation.AWAITS_SECRET, 0);
-        hold.step(otherSecret(Others.NONE, Cluster.LIKELY), 600_000);
-        Hold.Facts facts = facts(others, false, true, cluster);
-        long endMillis = 600_000 + seconds * 1_000;
-
-        assertThat(hold.step(facts, endMillis - 1)).isInstanceOf(Answer.Wait.class);
-        assertThat(hold.step(facts, endMillis)).isEqualTo(Answer.PROCEED);
-        assertThat(hold.step(otherSecret(Others.NONE, Cluster.LIKELY), endMillis + 1))
-                .isEqualTo(Answer.PROCEED);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void membersThatAreNoSeedNodesCountOnlyWithoutAnotherSecret(Others others) {
-        Hold hold = new Hold(StartHold.SEEDS, Isolation.AWAITS_SECRET, 0);
-        SeedSilence mismatch = new SeedSilence(Cluster.UNLIKELY, "another secret", true);
-
-        hold.step(new Hold.Facts(others, false, true, true, mismatch, false), Hold.LIMIT_MILLIS);
-        assertThat(hold.awaitsSecret()).isTrue();
-
-        hold.step(new Hold.Facts(others, false, true, true, SeedSilence.NONE, false), 2 * Hold.LIMIT_MILLIS);
-        assertThat(hold.isServing()).isTrue();
-    }
-
-    @Test
-    void afterAPartitionItWaitsForKeysThenEntriesThenANewRollCall() {
-        Hold hold = new Hold(StartHold.SEEDS, Isolation.IGNORED, 0);
-        hold.step(facts(Others.NONE, true, true, Cluster.LIKELY), 0);
-
-        hold.step(facts(Others.NONE, true, true, Cluster.UNLIKELY), 1_000);
-        assertThat(hold.state()).isEqualTo(State.HELD_FOR_SEEDS);
-        hold.step(facts(Others.SERVING, false, true, Cluster.UNLIKELY), 2_000);
-        assertThat(hold.state()).isEqualTo(State.HELD_FOR_ENTRIES);
-        hold.step(facts(Others.SERVING, true, true, Cluster.UNLIKELY), 3_000);
-        assertThat(hold.state()).isEqualTo(State.HELD_FOR_VOTERS);
-        hold.step(facts(Others.SERVING, true, true, Cluster.UNLIKELY), 4_000);
-        assertThat(hold.state()).isEqualTo(State.SERVING);
-    }
-
-    @Test
-    void aFailingLookupEndsALongHoldOnlyAfterThirtySeconds() {
-        Hold hold = new Hold(StartHold.SEEDS, Isolation.IGNORED, 0);
-        hold.step(facts(Others.NONE, true, true, Cluster.LIKELY), 100_000);
-        assertThat(hold.problem().orElseThrow().message()).endsWith("five minutes");
-        hold.step(facts(Others.NONE, true, true, Cluster.POSSIBLE), 101_000);
-        assertThat(hold.problem().orElseThrow().message()).endsWith("30 s");
-
-        assertThat(hold.step(facts(Others.NONE, true, true, Cluster.POSSIBLE), 129_000))
-                .isInstanceOf(Answer.Wait.class);
-        assertThat(hold.step(facts(Others.NONE, true, true, Cluster.POSSIBLE), 130_000))
-                .isEqualTo(Answer.PROCEED);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aMemberThatHasBeenReadyIsNeverHeld(Others others) {
-        Hold hold = new Hold(StartHold.STRICT, Isolation.IGNORED, 0);
-        hold.step(facts(Others.SERVING, true, true, Cluster.UNLIKELY), 0);
-
-        assertThat(hold.step(facts(others, false, false, Cluster.LIKELY), 1)).isEqualTo(Answer.PROCEED);
-        assertThat(hold.problem()).isEmpty();
-    }
-
-    @Test
-    void aMemberThatClosesDoesNotBecomeReady() {
-        Hold hold = new Hold(StartHold.MEMBERS, Isolation.IGNORED, 0);
-
-        assertThat(hold.step(new Hold.Facts(Others.SERVING, true, true, true, SeedSilence.NONE, true), 0))
-                .isInstanceOf(Answer.Fail.class);
-        assertThat(hold.isServing()).isFalse();
-    }
-
-    /** Each digit is an address. */
-    @ParameterizedTest
-    @CsvSource({
-        "'', 123, true, UNLIKELY",
-        "1, 123, false, UNLIKELY",
-        "1, 123, true, POSSIBLE",
-        "12, '', false, POSSIBLE",
-        "12, 13 24, false, POSSIBLE",
-        "12, 123, false, LIKELY"
-    })
-    void twoSilentAddressesOfOneNameWeighMost(String silent, String names, boolean countsOne, Cluster cluster) {
-        List<List<GossipAddress>> answers =
-                Arrays.stream(names.split(" ", -1)).map(HoldTest::addresses).toList();
-
-        assertThat(SeedSilence.of(addresses(silent), answers, countsOne).cluster())
-                .isEqualTo(cluster);
-    }
-
-    private static List<GossipAddress> addresses(String digits) {
-        return digits.chars()
-                .mapToObj(digit -> GossipAddress.parse("127.0.0.1:" + digit))
+    private static List<GossipAddress> addresses(List<String> words, String word) {
+        return IntStream.rangeClosed(
+                        1, (int) words.stream().filter(word::equals).count())
+                .mapToObj(HoldTest::address)
                 .toList();
+    }
+
+    private static GossipAddress address(int host) {
+        return GossipAddress.of(new byte[] {10, 0, 0, (byte) host}, 7280);
+    }
+
+    private static Hold.Facts facts(StartHold level, String row) {
+        List<String> words = List.of(row.split(" +", -1));
+        Others others = words.contains("serving") ? Others.SERVING : Others.NONE;
+        int reached = addresses(words, "reached").size();
+        SeedSilence seeds = new SeedSilence(
+                level,
+                addresses(words, "silent"),
+                addresses(words, "pending"),
+                1 + reached,
+                others == Others.NONE && reached == 0,
+                words.contains("outage") ? List.of("shop:7280") : List.of(),
+                words.contains("unknown") ? List.of("shop:7280") : List.of(),
+                addresses(words, "secret"),
+                words.contains("rejected"));
+        Others gone = words.contains("crashed") ? Others.CRASHED : Others.GIVEN_UP;
+        return new Hold.Facts(
+                words.contains("crashed") || words.contains("restarted") ? gone : others,
+                (others == Others.SERVING || words.contains("crashed")) && !words.contains("unlisted"),
+                words.contains("entries") ? List.of(new NodeIdentity("old", 1, address(8))) : List.of(),
+                !words.contains("voter"),
+                words.contains("voter") ? List.of("old/1@10.0.0.9:7280") : List.of(),
+                seeds,
+                words.contains("closing"));
+    }
+
+    private static Hold held(String row) {
+        Hold hold = new Hold(StartHold.MEMBERS, row.contains("lite"), 0);
+        step(hold, row, 10_000);
+        return hold;
+    }
+
+    private static State step(Hold hold, String row, long nowMillis) {
+        hold.step(facts(StartHold.MEMBERS, row), nowMillis);
+        return hold.state();
+    }
+
+    private static String waitOf(StartHold level, String row) {
+        Hold hold = new Hold(level, row.contains("lite"), 0);
+        for (long now = 0; now <= DAY_MILLIS; now += now < 60_000 ? 100 : 60_000) {
+            Answer answer = hold.step(facts(level, row), now);
+            assertThat(hold.problem().isEmpty()).isEqualTo(answer instanceof Answer.Proceed);
+            if (hold.isServing()) {
+                assertThat(hold.delaysStart()).isFalse();
+                return Double.toString(now / 1000.0).replace(".0", "");
+            }
+            assertThat(hold.delaysStart()).isEqualTo(!row.contains("lite"));
+        }
+        return "ever";
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # the member sees                            | off | members | seeds | strict
+            nothing                                      | 0   | 0       | 0     | 0
+            voter                                        | 10  | 10      | 10    | 10
+            serving                                      | 0   | 0       | 0     | 0
+            serving silent silent outage                 | 0   | 0       | 0     | 0
+            serving entries                              | 0   | ever    | ever  | ever
+            serving voter                                | 10  | ever    | ever  | ever
+            silent                                       | 0   | 30      | 30    | ever
+            silent rejected                              | 0   | 30      | 30    | ever
+            silent reached                               | 0   | 0       | 0     | ever
+            silent silent                                | 0   | ever    | ever  | ever
+            silent silent reached                        | 0   | ever    | ever  | ever
+            silent silent reached reached                | 0   | 0       | ever  | ever
+            pending reached                              | 0   | ever    | ever  | ever
+            unknown                                      | 0   | 30      | ever  | ever
+            outage                                       | 0   | ever    | ever  | ever
+            outage reached                               | 0   | 0       | ever  | ever
+            outage silent reached                        | 0   | ever    | ever  | ever
+            silent secret                                | 0   | ever    | ever  | ever
+            silent secret reached reached reached        | 0   | ever    | ever  | ever
+            silent secret serving                        | 0   | 0       | 0     | 0
+            silent secret serving unlisted               | 0   | ever    | ever  | ever
+            silent silent crashed voter                  | 0   | 0       | 0     | ever
+            silent secret crashed                        | 0   | 0       | 0     | ever
+            silent silent restarted                      | 0   | 0       | 0     | 0
+            lite                                         | 0   | ever    | ever  | ever
+            lite serving silent silent secret            | 0   | 0       | 0     | 0
+            """)
+    void waitsForSoManySeconds(String row, String off, String members, String seeds, String strict) {
+        assertThat(StartHold.values())
+                .extracting(level -> waitOf(level, row))
+                .containsExactly(off, members, seeds, strict);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # the member sees | the observation names     | the advice names     | the way out
+            silent silent     | 10.0.0.1:7280, 10.0.0.2   | remove them          | start-hold=off
+            silent            | 10.0.0.1:7280             | network              | 30 s
+            silent secret     | 7280] use another secret  | secret-file          | start-hold=off
+            silent rejected   | cluster id                | cluster-id           | 30 s
+            pending           | 10.0.0.1:7280             | network              | start-hold=off
+            outage            | shop:7280                 | DNS                  | start-hold=off
+            unknown           | shop:7280                 | publishNotReady      | 30 s
+            serving entries   | 10.0.0.8:7280             | peer-port            | start-hold=off
+            serving voter     | 10.0.0.9:7280             | gossip group restart | start-hold=off
+            lite silent       | 10.0.0.1:7280             | data member          | start-hold=off
+            """)
+    void saysWhatItWaitsForAndHowToGetOut(String row, String observation, String advice, String wayOut) {
+        Explanation reason = Explanation.parse(held(row).problem().orElseThrow().message());
+
+        assertThat(reason.observation()).contains(observation);
+        assertThat(reason.advice()).contains(advice, wayOut);
+    }
+
+    @Test
+    void countsTheThirtySecondsFromTheLastSignOfACluster() {
+        Hold hold = held("silent silent");
+        step(hold, "outage", 100_000);
+
+        assertThat(step(hold, "unknown", 129_999)).isEqualTo(State.HELD_FOR_SEEDS);
+        assertThat(step(hold, "unknown", 130_000)).isEqualTo(State.SERVING);
+    }
+
+    @Test
+    void afterAPartitionItWaitsForTheKeysTheEntriesAndANewRollCall() {
+        Hold hold = held("silent silent");
+
+        assertThat(step(hold, "reached reached", 11_999)).isEqualTo(State.HELD_FOR_SEEDS);
+        assertThat(step(hold, "serving entries", 12_000)).isEqualTo(State.HELD_FOR_ENTRIES);
+        assertThat(step(hold, "serving", 12_100)).isEqualTo(State.HELD_FOR_VOTERS);
+        assertThat(step(hold, "serving", 12_200)).isEqualTo(State.SERVING);
+    }
+
+    @Test
+    void aMemberThatHasBeenReadyIsNeverHeld() {
+        assertThat(step(held("serving"), "silent silent secret voter", 20_000)).isEqualTo(State.SERVING);
+    }
+
+    @Test
+    void aMemberThatClosesWhileItIsHeldNeverBecomesReady() {
+        Hold hold = held("silent silent");
+
+        assertThat(hold.step(facts(StartHold.MEMBERS, "closing"), 20_000)).isInstanceOf(Answer.Fail.class);
+        assertThat(step(hold, "serving", 30_000)).isEqualTo(State.CLOSED);
     }
 }

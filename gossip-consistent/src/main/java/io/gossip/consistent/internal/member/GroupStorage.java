@@ -54,7 +54,12 @@ public final class GroupStorage {
     void open(Journal.Opened opened, Runnable listener) {
         onStored = listener;
         damage = opened.damage();
-        hasHistory = opened.journal().group() != null || damage != null;
+        StoredGroup group = opened.journal().group();
+        // A member that has only joined a group without a leader stores its name. It must not escape its hold by a
+        // restart.
+        hasHistory = damage != null
+                || (group != null
+                        && (!group.voters().isEmpty() || opened.replica() != null || opened.retired() != null));
         use(opened);
         if (damage != null) {
             environment.error(RaftFailureMessages.damaged(damage));
@@ -172,7 +177,7 @@ public final class GroupStorage {
         return journal != null;
     }
 
-    /** {@return whether an earlier process has belonged to a group with this directory} */
+    /** {@return whether an earlier process has belonged to a group with this directory, and has had a log or known its voters} */
     boolean hasHistory() {
         return hasHistory;
     }

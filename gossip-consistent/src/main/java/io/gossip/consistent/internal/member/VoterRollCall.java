@@ -62,6 +62,31 @@ final class VoterRollCall {
                 .toList();
     }
 
+    /** {@return the voters that are silent or leaving, and without a leader, also those that are unreachable} */
+    List<String> absent(LocalRaftGroupView view, Absences absences) {
+        return Stream.of(
+                        silentVoters(view).stream(),
+                        view.voters().stream().filter(absences.isLeaving),
+                        absences.unreachable.stream().filter(voter -> view.leader() == null))
+                .flatMap(voters -> voters)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * {@return whether a live voter has the only data of a group that has lost its quorum} Voters that kept their votes have gone
+     * with their directories, so the next stop may delete the last one.
+     */
+    boolean guardsLastVoter(LocalRaftGroupView view, Absences absences) {
+        return isPatient
+                && !hasReturned
+                && view.leader() == null
+                && view.otherGroup() == null
+                && !view.voters().isEmpty()
+                && !absences.gone.isEmpty();
+    }
+
     /** {@return whether the other members have had a leader during this call, or are enough to elect one} */
     boolean expectsLeader(PeerRaftRoleTable peers, @Nullable String group, boolean hasTimeForElection) {
         hasSeenLeader |= peers.leader(group) != null;

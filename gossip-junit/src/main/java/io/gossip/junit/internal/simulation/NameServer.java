@@ -60,7 +60,7 @@ public final class NameServer {
                 "delay the lookups of " + name + " by " + duration.toMillis() + " ms", () -> delays.remove(delay));
     }
 
-    /** Makes the lookups of a name fail. Add a {@link #delay} for a name server that does not respond. */
+    /** Makes the lookups of a name fail as in an outage, which says nothing about the name. Add a {@link #delay} for a name server that does not respond. */
     public Fault fail(String name) {
         failing.add(name);
         return simulation.begin("fail the lookups of " + name, () -> failing.remove(name));
@@ -82,7 +82,8 @@ public final class NameServer {
     }
 
     Future<List<byte[]>> resolve(String name) {
-        List<Host> hosts = failing.contains(name) ? List.of() : hosts(name);
+        boolean isOutage = failing.contains(name);
+        List<Host> hosts = isOutage ? List.of() : hosts(name);
         Duration duration = delays.stream()
                 .filter(delay -> delay.name().equals(name))
                 .map(Delay::duration)
@@ -90,7 +91,9 @@ public final class NameServer {
         Promise<List<byte[]>> answer = Promise.promise();
         simulation.after(duration, () -> {
             if (hosts.isEmpty()) {
-                answer.fail(new UnknownHostException(name + ": Name or service not known"));
+                // The JDK passes on these texts of glibc.
+                String cause = isOutage ? "Temporary failure in name resolution" : "Name or service not known";
+                answer.fail(new UnknownHostException(name + ": " + cause));
             } else {
                 answer.complete(hosts.stream()
                         .map(host -> host.machine().address().getAddress())

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * confirms none. Confined to the node's context.
  */
 public final class PeriodicSeedRefresher {
+    private static final String SOURCE = "the seed source";
     private static final long FIRST_RETRY_MILLIS = 1_000;
 
     /** Members that are alone accept writes, so they should meet soon after an outage of DNS. */
@@ -58,6 +59,10 @@ public final class PeriodicSeedRefresher {
 
     private boolean isConfirmingSource;
     private final Set<HostPort> failing = new HashSet<>();
+
+    /** The names whose latest lookup got an answer. For one that is also {@link #failing}, the answer had no address. */
+    private final Set<HostPort> answered = new HashSet<>();
+
     private final HostResolver resolver;
     private final TimerScheduler timers;
     private final Logger logger;
@@ -111,6 +116,7 @@ public final class PeriodicSeedRefresher {
     private void updateKnown() {
         known = known(configured, seedPoller, known);
         failing.retainAll(known.keySet());
+        answered.retainAll(known.keySet());
     }
 
     private boolean needsLookups() {
@@ -255,6 +261,31 @@ public final class PeriodicSeedRefresher {
         return answers;
     }
 
+    public SeedLookups lookups() {
+        Predicate<HostPort> hasNoAddress = this::hasNoAddress;
+        List<String> failed = new ArrayList<>();
+        List<String> empty = new ArrayList<>();
+        List<HostPort> names = names();
+        for (HostPort name : names) {
+            if (!answered.contains(name)) {
+                failed.add(name.toString());
+            } else if (hasNoAddress.test(name)) {
+                empty.add(name.toString());
+            }
+        }
+        boolean areAllEmpty = empty.size() == names.size();
+        if (seedPoller != null && !seedPoller.hasAnswered()) {
+            failed.add(SOURCE);
+        } else if (seedPoller != null && seedPoller.latest().stream().allMatch(hasNoAddress)) {
+            empty.add(SOURCE);
+        } else if (seedPoller != null) {
+            areAllEmpty = false;
+        }
+        Set<GossipAddress> withdrawn = addressesOf(hasNoAddress);
+        withdrawn.removeAll(addressesOf(hasNoAddress.negate()));
+        return new SeedLookups(failed, empty, areAllEmpty && failed.isEmpty() && !empty.isEmpty(), withdrawn);
+    }
+
     private List<String> unresolved() {
         return known.entrySet().stream()
                 .filter(seed -> seed.getValue().isEmpty())
@@ -316,6 +347,11 @@ public final class PeriodicSeedRefresher {
             if (lookup != lookups || !known.containsKey(name)) {
                 return Future.succeededFuture();
             }
+            if (answer.succeeded() || isAnswer(name, answer.cause())) {
+                answered.add(name);
+            } else {
+                answered.remove(name);
+            }
             if (answer.failed()) {
                 failed(name, ErrorTextSanitizer.oneLine(answer.cause()));
             } else if (answer.result().isEmpty()) {
@@ -334,6 +370,18 @@ public final class PeriodicSeedRefresher {
             }
             return Future.succeededFuture();
         });
+    }
+
+    private boolean isAnswer(HostPort name, Throwable failure) {
+        return switch (LookupFailure.of(name.host(), failure)) {
+            case NO_ADDRESS -> true;
+            case NO_ANSWER -> false;
+            case CACHED -> hasNoAddress(name);
+        };
+    }
+
+    private boolean hasNoAddress(HostPort name) {
+        return answered.contains(name) && failing.contains(name);
     }
 
     private void failed(HostPort name, String reason) {

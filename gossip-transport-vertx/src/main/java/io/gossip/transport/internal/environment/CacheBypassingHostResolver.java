@@ -54,25 +54,33 @@ final class CacheBypassingHostResolver {
     /** {@return all addresses of the host, at least one} */
     List<byte[]> resolve(String host, long nowNanos) throws UnknownHostException {
         Long last = lastLookupNanos.get(host);
-        List<InetAddress> found = List.of();
-        if (last != null && nowNanos - last < CACHE_NANOS) {
-            found = resolveUncached(host);
-        } else {
+        if (last == null || nowNanos - last >= CACHE_NANOS) {
             lastLookupNanos.values().removeIf(nanos -> nowNanos - nanos >= CACHE_NANOS);
             lastLookupNanos.put(host, nowNanos);
+            return bytes(lookUp(host));
         }
-        return (found.isEmpty() ? Arrays.asList(InetAddress.getAllByName(host)) : found)
-                .stream().distinct().map(InetAddress::getAddress).toList();
+        String spelling = respell(host, SPELLINGS.getAndIncrement());
+        try {
+            return bytes(hostsFile == null ? lookUp(spelling) : readHostsFile(Path.of(hostsFile), host));
+        } catch (IOException fresh) {
+            try {
+                return bytes(lookUp(host));
+            } catch (UnknownHostException failure) {
+                // A failure from the cache has only the name, and callers must tell an unknown name from an outage.
+                throw host.equals(failure.getMessage())
+                        ? new UnknownHostException(
+                                String.valueOf(fresh.getMessage()).replace(spelling, host))
+                        : failure;
+            }
+        }
     }
 
-    private List<InetAddress> resolveUncached(String host) {
-        try {
-            return hostsFile != null
-                    ? readHostsFile(Path.of(hostsFile), host)
-                    : Arrays.asList(InetAddress.getAllByName(respell(host, SPELLINGS.getAndIncrement())));
-        } catch (IOException unknown) {
-            return List.of(); // the lookup of the configured spelling reports the failure
-        }
+    private static List<InetAddress> lookUp(String host) throws UnknownHostException {
+        return Arrays.asList(InetAddress.getAllByName(host));
+    }
+
+    private static List<byte[]> bytes(List<InetAddress> addresses) {
+        return addresses.stream().distinct().map(InetAddress::getAddress).toList();
     }
 
     private static List<InetAddress> readHostsFile(Path file, String host) throws IOException {
@@ -82,6 +90,9 @@ final class CacheBypassingHostResolver {
             if (Arrays.stream(fields).skip(1).anyMatch(host::equalsIgnoreCase)) {
                 addresses.add(InetAddress.getByName(fields[0]));
             }
+        }
+        if (addresses.isEmpty()) {
+            throw new UnknownHostException(host + " is not in the hosts file " + file);
         }
         return addresses;
     }

@@ -10,6 +10,7 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.group.GroupPart;
+import io.gossip.transport.internal.discovery.SeedLookups;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerStreamEndpoint;
 import io.gossip.transport.internal.persistence.DirectoryStore;
@@ -187,6 +188,9 @@ public abstract class NodeInternals {
 
     /** Returns the addresses of each seed name and of the seed source; none where the last lookup failed. Call it on the node's context. */
     public abstract List<List<GossipAddress>> seedAnswers();
+
+    /** Returns which lookups of the seeds have failed, and which have found no address. Call it on the node's context. */
+    public abstract SeedLookups seedLookups();
 
     /**
      * Returns the seed addresses from which a cluster manager has recently received datagrams under another secret. These may be

@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeriodicSeedRefresherTest {
     private static final byte[] IP_1 = {10, 0, 0, 1};
@@ -193,6 +195,54 @@ class PeriodicSeedRefresherTest {
         assertThat(delaysOfNext(2)).containsExactly(1_000L, 2_000L);
         seeds.alone(true);
         assertThat(delaysOfNext(2)).containsExactly(4_000L, 8_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # an earlier failure                       | the latest one                             | is an answer
+                                                       | seed: Name or service not known            | true
+                                                       | seed: Name does not resolve                | true
+                                                       | No such host is known (seed)               | true
+                                                       | seed: Temporary failure in name resolution | false
+                                                       | seed: Try again                            | false
+                                                       | seed                                       | false
+            seed: Name or service not known            | seed                                       | true
+            seed: Temporary failure in name resolution | seed                                       | false
+            seed: Name or service not known            | seed: Temporary failure in name resolution | false
+            """)
+    void tellsANameWithoutAddressesFromAnOutage(@Nullable String earlier, String latest, boolean isAnswer) {
+        answer("seed", IP_1);
+        PeriodicSeedRefresher seeds = refresh(60_000, "seed:5");
+        seeds.start(reported::add);
+        for (String text : earlier == null ? List.of(latest) : List.of(earlier, latest)) {
+            answers.put("seed", Future.failedFuture(new UnknownHostException(text)));
+            timers.fire();
+        }
+
+        assertThat(seeds.lookups())
+                .isEqualTo(
+                        isAnswer
+                                ? new SeedLookups(List.of(), List.of("seed:5"), true, Set.of(GossipAddress.of(IP_1, 5)))
+                                : new SeedLookups(List.of("seed:5"), List.of(), false, Set.of()));
+    }
+
+    @Test
+    void aLookupInProgressAndAFailingSourceHaveNotAnswered() {
+        answers.put("slow", Promise.<List<byte[]>>promise().future());
+        supply(List.of(Future.failedFuture("down")));
+        PeriodicSeedRefresher seeds = refresh(60_000, "slow:5");
+        seeds.start(reported::add);
+
+        assertThat(seeds.lookups().failed()).containsExactly("slow:5", "the seed source");
+    }
+
+    @Test
+    void aSourceWithoutSeedsHasAnswered() {
+        supply(List.of(Future.succeededFuture(List.of())));
+        PeriodicSeedRefresher seeds = refresh(60_000);
+        seeds.start(reported::add);
+
+        assertThat(seeds.lookups()).isEqualTo(new SeedLookups(List.of(), List.of("the seed source"), true, Set.of()));
     }
 
     @Test

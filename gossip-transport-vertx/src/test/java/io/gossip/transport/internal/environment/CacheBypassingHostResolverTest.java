@@ -83,7 +83,10 @@ class CacheBypassingHostResolverTest {
 
         Files.writeString(hosts, "127.0.0.1 " + growing + "\n# 127.0.0.9 late\n");
         assertThatThrownBy(() -> resolver.resolve("late", 0)).isInstanceOf(UnknownHostException.class);
-        assertThatThrownBy(() -> resolver.resolve("late", 1)).isInstanceOf(UnknownHostException.class);
+        assertThatThrownBy(() -> resolver.resolve("late", 1))
+                .isInstanceOf(UnknownHostException.class)
+                .as("the cause, which the cache drops")
+                .hasMessageContaining("hosts file");
         assertThat(resolver.resolve("growing", 0)).containsExactly(loopback(1));
 
         Files.writeString(

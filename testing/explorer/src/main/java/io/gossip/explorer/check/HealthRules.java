@@ -6,7 +6,9 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.scenario.Action;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The rules that say when a health check must fail, when it must pass, and when it must list a problem. */
 final class HealthRules {
@@ -39,12 +41,10 @@ final class HealthRules {
 
     private static void checkHold(Probe probe, Verdict verdict) {
         Life life = probe.life();
-        if (probe.time() == life.passedReadiness
-                && life.wasReleasedBesideOthers
-                && probe.time() < life.started + JoinExemptions.HOLD_MILLIS) {
+        if (probe.time() == life.passedReadiness && life.wasReleasedBesideOthers) {
             verdict.check(
                     !probe.problems().contains("missing_voter"),
-                    () -> probe + ", although it had been held beside serving members for less than the limit");
+                    () -> probe + ", although it had been held beside serving members");
         }
     }
 
@@ -72,9 +72,11 @@ final class HealthRules {
             verdict.check(false, () -> "A rollout did not go on after its fault");
         }
         Faults faults = exemptions.faults();
+        Map<Life, Double> firstProbes = new HashMap<>();
         for (Probe probe : history.probes) {
             Life life = probe.life();
             double time = probe.time();
+            double joined = Math.min(life.ready, firstProbes.computeIfAbsent(life, first -> time));
             verdict.check(
                     probe.isAlive() || faults.hasJustStalled(life, time, THAW_MILLIS),
                     () -> probe + ", although its node was running");
@@ -87,7 +89,7 @@ final class HealthRules {
                         !probe.problems().equals(List.of("group_unavailable")),
                         () -> probe + ", although it could serve sessions");
                 double since = hasBeenReady ? time : time - Checker.SETTLE_MILLIS;
-                if (history.isOrdinary && life.ready <= since) {
+                if (history.isOrdinary && joined <= since) {
                     verdict.judge(
                             false,
                             Harm.FAILURE,

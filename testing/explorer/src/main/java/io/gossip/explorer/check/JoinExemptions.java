@@ -17,9 +17,6 @@ final class JoinExemptions {
     /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
     private static final long LOOKUP_MILLIS = 5_000;
 
-    /** The limit of a hold beside serving members, and with {@code start-hold=seeds} for two silent addresses of one name. */
-    static final long HOLD_MILLIS = 300_000;
-
     /** The time that members get to exchange their data when they have met. */
     private static final long MEETING_MILLIS = 5_000;
 
@@ -43,18 +40,21 @@ final class JoinExemptions {
         return Reason.SEED_UNREACHABLE.when(isHidden(join) && !mustBeHeld(join.life(), join.life().passedReadiness));
     }
 
-    /** {@return whether a member's settings still hold it at a time, because its seed name lists two serving members and it has met none} */
+    /** {@return whether a member must be held at a time: its seed name lists two serving members, and it has met neither them nor a majority} */
     boolean mustBeHeld(Life life, double time) {
         StartHold level = life.options.getStartHold();
-        boolean waits = level == StartHold.STRICT
-                || (level == StartHold.SEEDS && time < life.started + HOLD_MILLIS - Faults.RECONNECT_MILLIS);
         long listed = history.joins.stream()
                 .filter(join -> join.life().equals(life)
                         && join.name() == 1
                         && join.seed().serves(life.started, time))
                 .count();
-        return waits
+        long reached = history.dataLives().stream()
+                .filter(other -> other.equals(life)
+                        || life.met.getOrDefault(other, History.NEVER) <= time + History.SAMPLE_MILLIS)
+                .count();
+        return level != StartHold.OFF
                 && listed >= 2
+                && (listed >= reached || level != StartHold.MEMBERS)
                 && !faults.hasLookupFault(life.started, time)
                 && history.dataLives().stream()
                         .noneMatch(other -> !other.equals(life)

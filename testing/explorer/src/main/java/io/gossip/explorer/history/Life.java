@@ -78,7 +78,7 @@ public final class Life {
     /** When it first passed readiness. */
     public double passedReadiness = History.NEVER;
 
-    /** Whether its hold ended while it saw another member serve, and none of them reported an overdue outage. */
+    /** Whether its hold ended while it saw another member serve. */
     public boolean wasReleasedBesideOthers;
 
     /** The id of its node, once it is ready. */

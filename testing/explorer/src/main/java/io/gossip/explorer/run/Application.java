@@ -4,6 +4,8 @@ package io.gossip.explorer.run;
 import static java.time.Duration.ofSeconds;
 
 import io.gossip.cluster.KeyedBus;
+import io.gossip.common.internal.status.Ports;
+import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.explorer.history.History;
@@ -23,6 +25,7 @@ import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.function.DoubleSupplier;
@@ -98,6 +101,14 @@ final class Application {
     /** {@return whether its verticles run, and it has not been told to stop} It may be paused or fail readiness. */
     boolean isServing() {
         return life.deployed != History.NEVER && life.leaving == History.NEVER;
+    }
+
+    /** {@return whether its start is held} It reads a snapshot, and so does not change the run. */
+    boolean isStartHeld() {
+        return !member.ready().isComplete()
+                && Optional.ofNullable(member.node()).flatMap(Ports::manager).stream()
+                        .flatMap(manager -> manager.summary().problems().stream())
+                        .anyMatch(problem -> problem.kind() == ClusterManagerStatus.Kind.START_HELD);
     }
 
     /** {@return the number of operations that have not returned} */

@@ -18,10 +18,7 @@ public enum Defaults {
         return switch (this) {
             case CURRENT -> options;
             case V0_6 ->
-                options.setLenientSessions(false)
-                        .setKeepMessages(false)
-                        .setHoldIsolated(false)
-                        .setOperationTimeout(Duration.ZERO);
+                options.setLenientSessions(false).setKeepMessages(false).setOperationTimeout(Duration.ZERO);
             case NONE ->
                 V0_6.applyTo(options)
                         .setPauseTimeout(Duration.ZERO)

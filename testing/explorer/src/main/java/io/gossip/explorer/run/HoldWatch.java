@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
-import io.gossip.cluster.internal.lifecycle.OutageReporter;
 import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.common.internal.status.ManagerPort;
 import io.gossip.core.internal.table.Member;
@@ -30,16 +29,13 @@ final class HoldWatch {
         }
     }
 
-    /** {@return the others that serve and that a process sees serve; none if one reports an outage that has outlasted the hold's limit} */
+    /** {@return the others that serve and that a process sees serve} */
     private static List<Life> serving(Application process, List<Application> running) {
         List<Life> serving = new ArrayList<>();
         for (Application other : running) {
             Member listed = process.replica().listed(other.replica());
             if (listed == null || other.equals(process) || listed.isLite()) {
                 continue;
-            }
-            if (listed.announces(OutageReporter.OVERDUE_KEY)) {
-                return List.of();
             }
             // Not the product's serves(), because a fault in it would then excuse itself.
             if (other.life().leaving == History.NEVER

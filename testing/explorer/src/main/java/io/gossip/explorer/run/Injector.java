@@ -109,15 +109,7 @@ final class Injector {
         String name = Cluster.seedName(step.target());
         return switch (step.action()) {
             case SLEEP -> !simulation.runUntil(() -> false, ofMillis(step.millis()));
-            case AWAIT_READY ->
-                history.isOrdinary
-                        ? platform.awaitReady()
-                        : ifPresent(
-                                process,
-                                starting -> await(
-                                        scenario.has(Trait.VERTICLES)
-                                                ? starting.started()
-                                                : starting.member().ready()));
+            case AWAIT_READY -> history.isOrdinary ? platform.awaitReady() : ifPresent(process, this::awaitStart);
             case AWAIT_END ->
                 ifPresent(
                         process.filter(running -> running.life().leaving != History.NEVER),
@@ -265,8 +257,20 @@ final class Injector {
         simulation.runUntil(future::isComplete, WAIT_LIMIT);
     }
 
+    /** A harsh scenario does not wait for the end of a hold, which may need a later step. */
+    private void awaitStart(Application starting) {
+        Future<Void> start = scenario.has(Trait.VERTICLES)
+                ? starting.started()
+                : starting.member().ready();
+        simulation.runUntil(() -> start.isComplete() || starting.isStartHeld(), WAIT_LIMIT);
+    }
+
     private void fill(Application application, long sessions) {
-        simulation.runUntil(() -> application.isServing() || application.life().leaving != History.NEVER, WAIT_LIMIT);
+        simulation.runUntil(
+                () -> application.isServing()
+                        || application.life().leaving != History.NEVER
+                        || (application.isStartHeld() && !history.isOrdinary),
+                WAIT_LIMIT);
         if (application.isServing()) {
             await(Future.join(Stream.generate(() -> clients.logIn(application))
                     .limit(sessions)

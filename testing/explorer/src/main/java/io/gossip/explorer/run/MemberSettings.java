@@ -7,7 +7,6 @@ import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Trait;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.QuorumRecovery;
-import io.gossip.transport.StartHold;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,8 +27,7 @@ final class MemberSettings {
         defaults(scenario, start).applyTo(options);
         for (Trait trait : scenario.traits()) {
             options = switch (trait) {
-                case ORDINARY -> options.setStartHold(StartHold.SEEDS);
-                case LATE_SPARES, FULL_WORKLOAD, VERTICLES, NO_MANAGER -> options;
+                case ORDINARY, LATE_SPARES, FULL_WORKLOAD, VERTICLES, NO_MANAGER -> options;
                 case SECRET -> options.setSecretFile(Secret.FILE);
                 case ZONES -> options.setZone("zone-" + member % 3);
                 case FIXED_IDS ->

@@ -41,6 +41,20 @@ final class Prober {
                 .ready()
                 .onSuccess(ready ->
                         probe(started, Objects.requireNonNull(started.member().node())));
+        if (history.isOrdinary) {
+            watchStart(started);
+        }
+    }
+
+    /** A held data member runs no application yet, so the checkers would otherwise miss a hold that outlasts its cause. */
+    private void watchStart(Application application) {
+        if (application.isStartHeld()) {
+            history.probes.add(
+                    new Probe(application.life(), cluster.now(), false, false, true, List.of(Kind.START_HELD.label())));
+        }
+        if (!application.member().ready().isComplete()) {
+            simulation.after(INTERVAL, () -> watchStart(application));
+        }
     }
 
     /** {@return whether a process gets requests, and lets a rollout go on} Only an ordinary scenario looks at readiness for that. */

@@ -109,9 +109,9 @@ public final class Runner {
         scenario.steps().forEach(injector::perform);
         simulation.timeline().note("the steps are over");
         simulation.sleep(ofMillis((long) Math.max(0, cluster.faultsEnd() - cluster.now()) + 1));
-        awaitServing();
+        awaitServing(true);
         cluster.startMissing();
-        awaitServing();
+        awaitServing(false);
         simulation.sleep(ofMillis(Checker.SETTLE_MILLIS / 2));
         simulation.timeline().note("audit");
         workload.audit();
@@ -119,10 +119,13 @@ public final class Runner {
         return injector;
     }
 
-    private void awaitServing() {
+    private void awaitServing(boolean mayBeHeld) {
         for (Application application : cluster.running()) {
             if (!simulation.runUntil(
-                    () -> application.isServing() || application.member().hasEnded(), Injector.WAIT_LIMIT)) {
+                    () -> application.isServing()
+                            || application.member().hasEnded()
+                            || (mayBeHeld && application.isStartHeld()),
+                    Injector.WAIT_LIMIT)) {
                 history.bugs.add(
                         new History.Bug(application.life(), application.life() + " hangs in its start or stop"));
             }

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** The ways in which a scenario can differ from default settings and the basic workload. */
 public enum Trait {
     /**
-     * The cluster is run as the guides say, with {@code start-hold=seeds}. Clients call only members that pass readiness. A stop or a
+     * The cluster is run as the guides say. Clients call only members that pass readiness. A stop or a
      * crash waits until all members pass it, and is skipped while fewer than the initial number run. A fault or a crash waits until the
      * previous one is over. The run enforces this, so a scenario stays ordinary when steps are removed.
      */

@@ -242,17 +242,17 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
-    void aMemberThatAwaitsItsSeedsMayStartWithoutThemButNotPassReadiness() {
+    void aMemberPassesReadinessWithoutItsSeedsOnlyIfItHasNoHold() {
         disturb(Action.ISOLATE, 4, 0, 40, 700);
         Life joiner = startAlone(4, 50);
         List.of(one, two).forEach(seed -> history.joins.add(new History.Join(joiner, seed, 1, 10, 10)));
         history.admissions.addAll(history.joins);
-        assertExcused(Checker.JOIN, Reason.SEED_UNREACHABLE);
-
-        joiner.options.setStartHold(StartHold.SEEDS);
         assertFails(Checker.JOIN);
 
         joiner.passedReadiness = 350_000;
+        assertFails(Checker.JOIN);
+
+        joiner.options.setStartHold(StartHold.OFF);
         assertExcused(Checker.JOIN, Reason.SEED_UNREACHABLE);
     }
 

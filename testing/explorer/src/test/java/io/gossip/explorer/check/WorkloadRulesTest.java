@@ -301,11 +301,8 @@ class WorkloadRulesTest {
 
     @Test
     void aNewMemberBesideServingOnesIsHeldForAMissingVoter() {
-        one.passedReadiness = 299_000;
-        probe(299, true, true, "missing_voter");
-        two.wasReleasedBesideOthers = true;
-        two.passedReadiness = 300_000;
-        history.probes.add(new Probe(two, 300_000, false, true, true, List.of("missing_voter")));
+        one.passedReadiness = 400_000;
+        probe(400, true, true, "missing_voter");
         assertBreaks(Checker.HEALTH_DOWN, () -> one.wasReleasedBesideOthers = true);
     }
 
