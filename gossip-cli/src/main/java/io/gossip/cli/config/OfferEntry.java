@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli.config;
 
+import io.gossip.config.internal.text.QuoteStripper;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.discovery.OfferKey;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * each entry of the metadata.
  *
  * <p>The separator is {@code +} because no shell, variable or file format gives it a meaning. {@code #} starts comments, {@code &} and
- * {@code ;} end commands, and a comma separates the entries of a variable. These are refused, like quotes and placeholders, so that a
+ * {@code ;} end commands, and a comma separates the entries of a variable. These are refused, like inner quotes and placeholders, so that a
  * mistake is not published as metadata.
  *
  * @param key what the member publishes
@@ -61,8 +62,8 @@ public record OfferEntry(OfferKey key, @Nullable String path) {
     }
 
     private static OfferEntry parse(String name, String text) {
-        // A properties file keeps the spaces at the end of a line.
-        List<String> parts = Arrays.asList(text.strip().split("\\+", -1));
+        // A properties file keeps the quotes around a text, and the spaces at the end of a line.
+        List<String> parts = Arrays.asList(QuoteStripper.unquoted(text).split("\\+", -1));
         Matcher check = CHECK.matcher(parts.get(0));
         require(check.matches(), "expected http://:PORT/PATH or tcp://:PORT, got '" + text + "'");
         require(

@@ -51,6 +51,7 @@ final class OfferEntryTest {
             json       | {"offer": {%n"reports": "%s",%n"cache.v1": "%s"}}%n
             properties | offer.reports=%s%noffer.cache.v1=%s%n
             properties | offer.reports = %s  %noffer.cache.v1: %s%n
+            properties | offer.reports="%s"%noffer.cache.v1='%s'%nservice-type.cache="true"%n
             """)
     void readsEveryFileFormatAsEditorsSaveIt(String extension, String form) throws IOException {
         for (String newline : List.of("\n", "\r\n")) {

@@ -4,6 +4,7 @@ package io.gossip.config.internal.fileparser;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKey.Shape;
 import io.gossip.config.internal.source.ListValueSplitter;
+import io.gossip.config.internal.text.QuoteStripper;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Iterator;
@@ -74,7 +75,8 @@ final class PropertiesFileParser {
         if (dot >= 0) {
             Optional<ConfigKey> map = content.map(keyName);
             if (map.isPresent()) {
-                content.add(map.get(), name.substring(dot + 1), value, line);
+                String entry = map.get().isTextMap() ? value : QuoteStripper.unquoted(value);
+                content.add(map.get(), name.substring(dot + 1), entry, line);
                 return;
             }
         }
