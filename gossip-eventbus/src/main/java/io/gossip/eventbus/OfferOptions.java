@@ -46,7 +46,7 @@ public final class OfferOptions {
     }
 
     /**
-     * Sets the host that callers connect to.
+     * Sets the host that callers connect to. The member does not verify that the server can be reached there.
      *
      * @param value a name or an IP address without a port, and no wildcard; null for the member's advertised host
      */
@@ -87,8 +87,12 @@ public final class OfferOptions {
     }
 
     /**
-     * Sets a health check, which runs every second on the context that makes the offer. It fails if it throws, or if its future fails
-     * or takes over 2 s. The service is listed from a success until two consecutive failures.
+     * Sets a health check, which runs every second on the context that makes the offer. It fails if it throws, or if its future
+     * fails, takes over 2 s, or has the result {@code false} or a {@code CheckResult} or {@code Status} of vertx-health-check that is down.
+     * The service is listed from a success until two consecutive failures.
+     *
+     * <p>If checks are late because they had to wait for their context, the provider is busy. It stays listed as a last resort, like a
+     * paused one, and fails only if that context has made no progress for a minute.
      *
      * <p>Each instance of a verticle runs its own check, and one that passes keeps the offer listed. If an instance makes the same
      * offer again, its new check replaces those of all instances. When a drain ends, the offer needs a new success.

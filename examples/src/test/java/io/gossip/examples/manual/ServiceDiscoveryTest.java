@@ -29,7 +29,6 @@ import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.streams.Pipe;
-import io.vertx.ext.healthchecks.CheckResult;
 import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertx.ext.healthchecks.Status;
 import io.vertx.ext.web.Router;
@@ -218,11 +217,7 @@ class ServiceDiscoveryTest {
 
     private static Future<?> offer(ServiceRegistry services, HttpServer server, HealthChecks healthChecks) {
         return services.offer(
-                "stock",
-                server,
-                new OfferOptions()
-                        .putMetadata("version", "2")
-                        .setCheck(() -> healthChecks.checkStatus().expecting(CheckResult::getUp)));
+                "stock", server, new OfferOptions().putMetadata("version", "2").setCheck(healthChecks::checkStatus));
     }
 
     private static Future<HttpResponse<Buffer>> lookUp(Vertx vertx, WebClient orders) {

@@ -26,11 +26,13 @@ import io.vertx.ext.web.client.WebClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -122,7 +124,7 @@ final class ConfiguredOfferIT {
         int port = serve(request -> {
             request.connection().closeHandler(ended -> closed.incrementAndGet());
             connections.add(request.connection());
-            hosts.add(request.getHeader("Host"));
+            hosts.add(request.getHeader("Host") + " " + request.getHeader("User-Agent"));
             request.response().setChunked(true).write("well");
         });
 
@@ -130,7 +132,43 @@ final class ConfiguredOfferIT {
 
         Waiting.until(() -> closed.get() >= 2, () -> hosts);
         assertThat(connections).hasSizeGreaterThan(1);
-        assertThat(hosts).containsOnly("127.0.0.1:" + port);
+        assertThat(hosts).containsOnly("reports gossip-check");
+    }
+
+    @Test
+    void aServerMayAllowOnlyTheNameOrOnlyTheAddressAsItsHost() throws IOException {
+        List<String> hosts = new CopyOnWriteArrayList<>();
+        int port = serve(request -> {
+            String host = request.authority().host();
+            hosts.add(request.path() + " " + host);
+            boolean isAllowed = host.equals(request.path().equals("/address") ? "127.0.0.1" : "name");
+            request.response().setStatusCode(isAllowed ? 200 : 503).end();
+        });
+
+        start("offer: {name: http://:%1$d/name, address: http://:%1$d/address}".formatted(port));
+
+        awaitOffer("name ready", "");
+        awaitOffer("address ready", "");
+        assertThat(hosts).doesNotContain("/name 127.0.0.1");
+        hosts.clear();
+        Waiting.until(() -> Collections.frequency(hosts, "/address 127.0.0.1") >= 2, () -> hosts);
+        assertThat(hosts).doesNotContain("/address address");
+    }
+
+    @Test
+    void aServerThatConnectsButIsSlowIsListedAsPaused() throws IOException {
+        AtomicBoolean isSlow = new AtomicBoolean();
+        int port = serve(request -> vertx.setTimer(
+                isSlow.get() ? 5_000 : 1, due -> request.response().end()));
+        start("offer: {reports: http://:%d/}".formatted(port));
+        awaitOffer("reports ready", "");
+
+        isSlow.set(true);
+
+        awaitOffer("reports paused", "its server is busy");
+        assertThat(providers()).contains(":" + port, "\"paused\":true");
+        isSlow.set(false);
+        awaitOffer("reports ready", "");
     }
 
     @Test

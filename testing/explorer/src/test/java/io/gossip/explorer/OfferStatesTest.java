@@ -68,14 +68,13 @@ class OfferStatesTest {
                     "a",
                     80,
                     checked.putMetadata("v", "2").setShard(3).setTls(true).setHost("::1"));
-            cluster.sleep(295_000);
+            cluster.sleep(55_000);
             assertThat(states(reader)).containsExactly("a starting: its check has not passed yet, refused");
             OfferStatus starting = discovery(reader).index().offers().get(0);
 
             outcome.set(Future.failedFuture(new CheckFailure("status 404")));
             cluster.sleep(10_000);
-            assertThat(states(reader))
-                    .containsExactly("a starting!: its check has not passed in five minutes, status 404");
+            assertThat(states(reader)).containsExactly("a failing!: its check fails, status 404");
 
             outcome.set(Future.succeededFuture());
             cluster.sleep(3_000);
@@ -296,6 +295,24 @@ class OfferStatesTest {
             }
             cluster.sleep(4_000);
             assertThat(gauges(meters)).hasSize(256).containsEntry("sick", 0.0);
+        });
+    }
+
+    @Test
+    void aServiceThatNeverStartsHasAGaugeOfZero() {
+        OfferCluster.run(cluster -> {
+            MeterRegistry meters = new SimpleMeterRegistry();
+            addMetered(cluster, meters);
+            Member provider = cluster.add();
+            outcome.set(Future.failedFuture("down"));
+            cluster.offer(provider, "a", 80, checked);
+            cluster.sleep(2_000);
+            assertThat(gauges(meters)).isEqualTo(Map.of("a", 0.0));
+
+            cluster.sleep(60_000);
+            provider.kill();
+            cluster.sleep(60_000);
+            assertThat(gauges(meters)).isEqualTo(Map.of("a", 0.0));
         });
     }
 

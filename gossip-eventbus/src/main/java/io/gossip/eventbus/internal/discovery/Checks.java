@@ -18,13 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Checks {
     private static final Logger LOG = VertxAwareLoggerFactory.of(OfferCheck.class);
-    private static final long OVERDUE_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final long STARTING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final LongSupplier clock;
+    private final long sinceNanos;
     private List<OfferCheck> running = List.of();
     private Runnable afterEach = () -> {};
-    private long sinceNanos;
     private boolean hasPassed;
+    private boolean wasBusy;
 
     /** Null unless the checks fail. It outlasts brief changes of the exception, because each change is sent to all members. */
     private @Nullable String cause;
@@ -38,12 +39,15 @@ final class Checks {
         return running.isEmpty() || running.stream().anyMatch(OfferCheck::passes);
     }
 
-    boolean failAfterPass() {
-        return hasPassed && cause != null;
+    /** {@return whether all checks that pass are busy} */
+    boolean areBusy() {
+        return running.stream().anyMatch(OfferCheck::isBusy)
+                && running.stream().filter(OfferCheck::passes).allMatch(OfferCheck::isBusy);
     }
 
-    boolean areOverdue() {
-        return !hasPassed && clock.getAsLong() - sinceNanos >= OVERDUE_NANOS;
+    /** {@return whether the checks fail, and the server is no longer starting} */
+    boolean fail() {
+        return cause != null && (hasPassed || clock.getAsLong() - sinceNanos >= STARTING_NANOS);
     }
 
     String cause() {
@@ -86,7 +90,6 @@ final class Checks {
     /** Discards all results, also those of checks in progress, and checks again at once. */
     void restart() {
         cause = null;
-        sinceNanos = clock.getAsLong();
         running.forEach(check -> start(check, false).onSuccess(first -> afterEach.run()));
     }
 
@@ -99,6 +102,12 @@ final class Checks {
     }
 
     private void review(OfferCheck latest) {
+        if (areBusy() && !wasBusy) {
+            LOG.log(
+                    Level.INFO,
+                    "The server of " + latest.offer + " is too busy for its check, so callers prefer others");
+        }
+        wasBusy = areBusy();
         if (pass()) {
             if (cause != null) {
                 LOG.log(Level.INFO, "The check of " + latest.offer + " passes, so it is listed unless it is drained");

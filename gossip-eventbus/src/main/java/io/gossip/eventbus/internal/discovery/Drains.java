@@ -174,7 +174,7 @@ public final class Drains {
     private Future<Void> awaitChecks(Command command, long leftMillis) {
         boolean isDone = leftMillis <= 0
                 || command.isReversed
-                || claims(command).stream().allMatch(claim -> !claim.isActive() || claim.checks.pass());
+                || claims(command).stream().allMatch(claim -> !claim.isActive() || claim.isHealthy());
         return isDone
                 ? Future.succeededFuture()
                 : table.loop.delay(POLL_MILLIS).compose(due -> awaitChecks(command, leftMillis - POLL_MILLIS));

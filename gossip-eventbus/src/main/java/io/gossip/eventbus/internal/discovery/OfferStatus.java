@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * An offer with its state.
  *
  * @param reason a fixed text, and possibly the cause of a failed check; empty if the offer is ready
- * @param fault whether the offer is failing or dead, or has not passed its check in its first five minutes
+ * @param fault whether the offer is failing or dead
  */
 public record OfferStatus(Listing listing, OfferState state, String reason, boolean fault) {
     static OfferStatus of(Listing listing, OfferState state) {

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param listed the provider as the public lookups return it
  * @param address the address to connect to, which is never a wildcard
  * @param metadata sorted by key
+ * @param paused whether it is a last resort, because its member is paused or its server is busy
  */
 public record Provider(
         ServiceProvider listed, HostPort address, boolean tls, Map<String, String> metadata, boolean paused) {}

@@ -59,7 +59,9 @@ public final class ServiceProviderWatcher {
     }
 
     private void check(ClusterPicture picture) {
-        List<Listing> current = ProviderIndex.of(picture).listings(type, selection);
+        List<Listing> current = ProviderIndex.of(picture).listings(type, selection).stream()
+                .map(listing -> listing.withBusy(false)) // like a pause, it changes no provider
+                .toList();
         if (open && !current.equals(lastReported)) {
             lastReported = current;
             handler.handle(current.stream().map(Listing::provider).toList());
