@@ -80,7 +80,7 @@ spec:
             preStop:
               sleep: {seconds: 15}
           readinessProbe:
-            httpGet: {path: /health, port: 9100}
+            httpGet: {path: /health, port: 9100, httpHeaders: [{name: Host, value: reports}]}  # the host that callers send
             periodSeconds: 2
             timeoutSeconds: 3
           securityContext:

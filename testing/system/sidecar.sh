@@ -70,10 +70,11 @@ roll_out() ( # MACHINE COMMAND
   on "$1" sh -c "$(guide_block rollout.sh | sed "s|restart-server|$2|")" >>rollout.log 2>&1
 )
 
-# nginx gets a PID namespace, so that its workers end with it. The poller's "nginx" finds this instance.
-start_nginx() {
+# Writes the guide's configuration, and a command bin/nginx that uses it.
+configure_nginx() {
   cat >nginx.conf <<END
 user root; daemon off; pid nginx.pid; error_log stderr; events {}
+$(grep -o 'worker_shutdown_timeout [^;]*;' "$ROOT/docs/guides/services-over-http.md")
 http {
   access_log off; client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
   $(guide_block nginx.conf | sed "s|/etc/nginx|$work_dir|")
@@ -81,6 +82,11 @@ http {
 END
   printf '#!/bin/sh\nexec %s -e stderr -p %s/ -c nginx.conf "$@"\n' "$(command -v nginx)" "$work_dir" >bin/nginx
   chmod +x bin/nginx
+}
+
+# nginx gets a PID namespace, so that its workers end with it. The poller's "nginx" finds this instance.
+start_nginx() {
+  configure_nginx
   cp "$ROOT/deploy/sidecar/follow.py" .
   launch nginx "$CALLER" unshare --pid --kill-child sh -ec \
     "$(guide_block follow.sh | sed "s|/etc/nginx|$work_dir|; s|systemctl reload nginx|nginx -s reload|; s|systemctl restart nginx|nginx \&|")"
