@@ -34,10 +34,10 @@ public final class Main {
             vertx.deployVerticle(context -> serve(vertx).compose(server -> services.offer("orders", server)))
                     .await();
 
-            HttpClient inTurn = services.httpClient("orders");
-            System.out.println("httpClient "
-                    + WebClient.wrap(inTurn).get("/").send().await().body());
-            inTurn.close().await();
+            HttpClient http1 = services.balancedClient("orders");
+            System.out.println("http1 "
+                    + WebClient.wrap(http1).get("/").send().await().body());
+            http1.close().await();
 
             HttpClient client =
                     services.balancedClient("orders", new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2));

@@ -32,10 +32,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Compares the throughput of {@link ServiceRegistry#httpClient} with that of a plain client that takes fixed addresses in turn. A
+ * Compares the throughput of {@link ServiceRegistry#balancedClient} with that of a plain client that takes fixed addresses in turn. A
  * caller and three routers run in one JVM, with one event loop for the caller and one for the routers. The clients alternate, and a
  * ratio is the median of the ratios of all rounds. A second cluster has the same providers and 1,000 other services.
- * {@link ServiceRegistry#balancedClient} is compared in the same way, with three and with a hundred providers.
+ * The mode {@code balanced} compares three and a hundred providers instead.
  */
 public final class ServiceCalls {
     private static final String LOOPBACK = "127.0.0.1";
@@ -64,7 +64,7 @@ public final class ServiceCalls {
     /**
      * Prints a Markdown table.
      *
-     * @param args the number of rounds, the milliseconds per measurement, and {@code in-turn} or {@code balanced}
+     * @param args the number of rounds, the milliseconds per measurement, and {@code crowded} or {@code balanced}
      */
     public static void main(String[] args) {
         ServiceCalls benchmark =
@@ -73,7 +73,7 @@ public final class ServiceCalls {
             if (args[2].equals("balanced")) {
                 benchmark.runBalanced();
             } else {
-                benchmark.runInTurn();
+                benchmark.runCrowded();
             }
         } finally {
             benchmark.servers.close().await();
@@ -93,7 +93,7 @@ public final class ServiceCalls {
         }
     }
 
-    private void runInTurn() {
+    private void runCrowded() {
         startServers(PROVIDERS);
         ServiceRegistry alone = cluster("alone", PROVIDERS, 0);
         ServiceRegistry crowded = cluster("crowded", PROVIDERS, OTHER_SERVICES);
@@ -104,9 +104,9 @@ public final class ServiceCalls {
             HttpClientOptions options =
                     new HttpClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(false);
             List<Function<RequestOptions, Future<HttpClientRequest>>> sides = List.of(
-                    inTurn(callers.createHttpClient(options), PROVIDERS),
-                    alone.httpClient("orders", options)::request,
-                    crowded.httpClient("orders", options)::request);
+                    inTurn(callers.createHttpClient(options, new PoolOptions().setHttp1MaxSize(256)), PROVIDERS),
+                    alone.balancedClient("orders", options)::request,
+                    crowded.balancedClient("orders", options)::request);
             compare(sides, 64); // to warm up
             String protocol = version == HttpVersion.HTTP_2 ? "| HTTP/2" : "| HTTP/1.1";
             System.out.println(protocol + " | 64 | 10 s | " + compare(sides, 64) + " |");

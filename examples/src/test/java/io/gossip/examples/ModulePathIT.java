@@ -60,7 +60,7 @@ class ModulePathIT {
                 .filter(jar -> new File(jar).getName().matches(names));
 
         assertThat(run("modular-services", Stream.concat(jars(), libraries).distinct()))
-                .containsSubsequence("httpClient hello", "web hello", "proxy hello", "grpc hello");
+                .containsSubsequence("http1 hello", "web hello", "proxy hello", "grpc hello");
     }
 
     private static Stream<String> jars() throws IOException {

@@ -35,7 +35,7 @@ final class RolloutProgram {
 
     enum Setup {
         /** Three callers with 50 calls a second each. Most responses come at once. */
-        HTTP_CLIENT(3, 50),
+        SEVERAL_CALLERS(3, 50),
         /** One caller with 300 calls a second. Every response takes 200 ms. */
         BALANCED_CLIENT(1, 300),
         BALANCED_CLIENT_WITH_TLS(1, 300);
@@ -114,10 +114,10 @@ final class RolloutProgram {
                             .offer("orders", server, new OfferOptions().setTls(setup.hasTls())));
         }
 
-        /** With {@code httpClient}, a quarter of the requests take so long that they are still open when a stopping server begins to drain. */
+        /** With several callers, a quarter of the requests take so long that they are still open when a stopping server begins to drain. */
         private Future<String> handle(String id) {
             MemberProgram.reportEvent(JsonObject.of("handled", id));
-            return vertx.timer(setup != Setup.HTTP_CLIENT ? 200 : id.hashCode() % 4 == 0 ? 400 : 5)
+            return vertx.timer(setup != Setup.SEVERAL_CALLERS ? 200 : id.hashCode() % 4 == 0 ? 400 : 5)
                     .map(id);
         }
     }
@@ -146,10 +146,7 @@ final class RolloutProgram {
                         .setTrustOptions(certificate)
                         .setDefaultHost(CERTIFIED_NAME);
             }
-            ServiceRegistry services = ServiceRegistry.create(vertx);
-            return setup == Setup.HTTP_CLIENT
-                    ? services.httpClient("orders", options)
-                    : services.balancedClient("orders", options);
+            return ServiceRegistry.create(vertx).balancedClient("orders", options);
         }
 
         @Override

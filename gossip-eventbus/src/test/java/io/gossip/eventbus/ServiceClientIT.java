@@ -160,7 +160,7 @@ class ServiceClientIT {
         assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null, "no IPv6 loopback");
         int port = serve(tls, "::1");
         offer(port, new OfferOptions().setHost("::1").setTls(tls));
-        HttpClient client = keep(services.httpClient("orders", trusting().setProtocolVersion(version)));
+        HttpClient client = client(false, "orders", trusting().setProtocolVersion(version));
         String expected = version + " [::1]:" + port;
 
         assertThat(get(client, request("/"))).isEqualTo(expected);
@@ -173,7 +173,7 @@ class ServiceClientIT {
     void anOfferThatIsMarkedAsTlsIsNeverCalledInPlaintext() {
         int port = serve(true);
         offer(port, new OfferOptions().setTls(true));
-        WebClient web = WebClient.wrap(keep(services.httpClient("orders", trusting())));
+        WebClient web = WebClient.wrap(client(true, "orders", trusting()));
 
         assertThat(body(() -> web.get("/").timeout(TIMEOUT).send())).endsWith(":" + port);
     }
@@ -182,7 +182,7 @@ class ServiceClientIT {
     void rejectsACertificateForAnotherName() {
         offer(serve(true), new OfferOptions());
         HttpClient client =
-                keep(services.httpClient("orders", trusting().setSsl(true).setDefaultHost("other.test")));
+                keep(services.balancedClient("orders", trusting().setSsl(true).setDefaultHost("other.test")));
 
         // On a slow machine, a request can time out before the first handshake has ended.
         Waiting.until(
@@ -202,12 +202,12 @@ class ServiceClientIT {
         int current = serve(false);
         offer(old, new OfferOptions().putMetadata("version", "1").setShard(7));
         offer(current, new OfferOptions().putMetadata("version", "2"));
-        HttpClient byVersion = keep(services.where("version", "2").httpClient("orders"));
-        HttpClient byShard = keep(services.shard(7).httpClient("orders"));
+        HttpClient byVersion = keep(services.where("version", "2").balancedClient("orders"));
+        HttpClient byShard = keep(services.shard(7).balancedClient("orders"));
 
         for (int i = 0; i < 2; i++) {
-            assertThat(get(byVersion, request("/"))).endsWith(":" + current);
-            assertThat(get(byShard, request("/"))).endsWith(":" + old);
+            assertThat(get(byVersion, request("/port"))).isEqualTo("" + current);
+            assertThat(get(byShard, request("/port"))).isEqualTo("" + old);
         }
     }
 
@@ -217,7 +217,8 @@ class ServiceClientIT {
         ServiceRegistry registry = ServiceRegistry.create(cluster.view("a"), cluster.service("a"));
         Waiting.result(registry.register("storage", 0, LOOPBACK + ":" + port));
 
-        assertThat(get(keep(registry.httpClient("storage")), request("/"))).endsWith(":" + port);
+        assertThat(get(keep(registry.balancedClient("storage")), request("/port")))
+                .isEqualTo("" + port);
     }
 
     @Test
@@ -225,7 +226,7 @@ class ServiceClientIT {
         int provider = serve(false);
         int other = serve(false);
         offer(provider, new OfferOptions());
-        HttpClient client = keep(services.httpClient("orders"));
+        HttpClient client = client(false, "orders", new HttpClientOptions());
         WebClient web = WebClient.wrap(client);
 
         assertThat(body(() -> web.get(other, "localhost", "/").send())).endsWith("localhost:" + other);
@@ -241,7 +242,7 @@ class ServiceClientIT {
         offer(port, new OfferOptions());
         HttpClientOptions shared = new HttpClientOptions().setShared(true).setDefaultPort(serve(false));
         keep(vertx.createHttpClient(shared));
-        WebClient web = WebClient.wrap(keep(services.httpClient("orders", shared)));
+        WebClient web = WebClient.wrap(client(false, "orders", shared));
 
         assertThat(body(() -> web.get("/").timeout(TIMEOUT).send())).endsWith(":" + port);
     }
@@ -250,7 +251,7 @@ class ServiceClientIT {
     void aBadRequestFailsAloneAndAtOnce() {
         int port = serve(false);
         offer(port, new OfferOptions());
-        HttpClient client = keep(services.httpClient("orders"));
+        HttpClient client = client(false, "orders", new HttpClientOptions());
 
         for (int i = 0; i < 6; i++) {
             assertThat(Waiting.failure(client.request(request("/").setURI(null))))
@@ -342,13 +343,12 @@ class ServiceClientIT {
         Waiting.result(closed.future().timeout(HttpClientOptions.DEFAULT_KEEP_ALIVE_TIMEOUT - 1, TimeUnit.SECONDS));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void brokenConnectionsDoNotStayInTheHeap(boolean balanced) {
+    @Test
+    void brokenConnectionsDoNotStayInTheHeap() {
         HttpServer hung = Waiting.result(
                 vertx.createHttpServer().requestHandler(request -> {}).listen(0, LOOPBACK));
         offer(hung.actualPort(), new OfferOptions());
-        HttpClient client = client(balanced, "orders", new HttpClientOptions());
+        HttpClient client = client(true, "orders", new HttpClientOptions());
         List<WeakReference<HttpConnection>> connections = new CopyOnWriteArrayList<>();
 
         // A wait of this length counts against the provider.
@@ -421,10 +421,10 @@ class ServiceClientIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EVENT_LOOP, false", "WORKER, false", "EVENT_LOOP, true", "WORKER, true"})
-    void verticlesShareAClientAndStayOnTheirContexts(ThreadingModel model, boolean balanced) {
+    @CsvSource({"EVENT_LOOP", "WORKER"})
+    void verticlesShareAClientAndStayOnTheirContexts(ThreadingModel model) {
         offer(serve(false), new OfferOptions());
-        HttpClient client = client(balanced, "orders", new HttpClientOptions());
+        HttpClient client = client(true, "orders", new HttpClientOptions());
         AtomicInteger onOwnContext = new AtomicInteger();
 
         Waiting.result(vertx.deployVerticle(
@@ -440,11 +440,10 @@ class ServiceClientIT {
         assertThat(onOwnContext).hasValue(400);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void isClosedWithItsVerticle(boolean balanced) {
+    @Test
+    void isClosedWithItsVerticle() {
         String deployment = Waiting.result(vertx.deployVerticle(
-                context -> Future.succeededFuture(client(balanced, "orders", new HttpClientOptions()))));
+                context -> Future.succeededFuture(client(true, "orders", new HttpClientOptions()))));
         Future<HttpClientRequest> waiting = clients.get(0).request(request("/").setTimeout(Long.MAX_VALUE));
 
         Waiting.result(vertx.undeploy(deployment));
@@ -454,10 +453,9 @@ class ServiceClientIT {
                 .hasMessageContaining("closed");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aShutdownLetsTheCallOfAWebClientFinish(boolean balanced) {
-        HttpClient client = client(balanced, "orders", new HttpClientOptions());
+    @Test
+    void aShutdownLetsTheCallOfAWebClientFinish() {
+        HttpClient client = client(true, "orders", new HttpClientOptions());
         HttpServer server = Waiting.result(vertx.createHttpServer()
                 .requestHandler(request -> {
                     client.shutdown(1, TimeUnit.HOURS);
@@ -511,6 +509,7 @@ class ServiceClientIT {
         return new HttpClientOptions().setUseAlpn(true).setTrustOptions(certificate);
     }
 
+    @SuppressWarnings("removal") // The other Host header must work until httpClient is removed.
     private HttpClient client(boolean balanced, String name, HttpClientOptions options) {
         return keep(balanced ? services.balancedClient(name, options) : services.httpClient(name, options));
     }

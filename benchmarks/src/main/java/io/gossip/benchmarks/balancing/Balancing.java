@@ -52,10 +52,7 @@ public final class Balancing {
         }
         switch (args[0]) {
             case "virtual" ->
-                new Balancing(
-                                options,
-                                "(?!cold-caller|trap-starved-caller).*",
-                                "balanced,balanced-h2,http-client,vertx")
+                new Balancing(options, "(?!cold-caller|trap-starved-caller).*", "balanced,balanced-h2,vertx")
                         .runVirtual();
             case "real" ->
                 new Balancing(options, "(?!trap-).*", "balanced,balanced-h2,vertx,vertx-h2,haproxy,haproxy-tuned,nginx")

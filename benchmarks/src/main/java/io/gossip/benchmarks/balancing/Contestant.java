@@ -20,8 +20,6 @@ import io.vertx.core.net.endpoint.LoadBalancer;
 enum Contestant {
     BALANCED("balancedClient", Kind.BALANCED, false),
     BALANCED_H2("balancedClient, HTTP/2", Kind.BALANCED, true),
-    HTTP_CLIENT("httpClient", Kind.IN_TURN, false),
-    HTTP_CLIENT_H2("httpClient, HTTP/2", Kind.IN_TURN, true),
     VERTX("Vert.x", Kind.LEAST_REQUESTS, false),
     VERTX_H2("Vert.x, HTTP/2", Kind.LEAST_REQUESTS, true),
     HAPROXY("HAProxy", Kind.PROXY, false),
@@ -30,7 +28,6 @@ enum Contestant {
 
     private enum Kind {
         BALANCED,
-        IN_TURN,
         LEAST_REQUESTS,
         PROXY
     }
@@ -65,7 +62,6 @@ enum Contestant {
         ServiceRegistry services = ServiceRegistry.create(vertx);
         return switch (kind) {
             case BALANCED -> services.balancedClient(Provider.SERVICE, options);
-            case IN_TURN -> services.httpClient(Provider.SERVICE, options);
             case LEAST_REQUESTS ->
                 vertx.httpClientBuilder()
                         .with(options)

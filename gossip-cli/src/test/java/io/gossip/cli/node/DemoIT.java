@@ -57,7 +57,7 @@ final class DemoIT {
         try {
             List<String> lines = Waiting.result(new DemoCluster(process, http, gossip, 10).start());
             awaitStates(lines, Map.of("ready", 5L));
-            HttpClient client = ServiceRegistry.create(process.vertx(), "demo5").httpClient("greeter");
+            HttpClient client = ServiceRegistry.create(process.vertx(), "demo5").balancedClient("greeter");
             assertThat(Waiting.result(client.request(HttpMethod.GET, "/")
                                     .compose(request -> request.send().compose(HttpClientResponse::body)))
                             .toString())

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what {@link ServiceRegistry#balancedClient} adds to the client of {@link ServiceClientTest}. */
+/** Tests how {@link ServiceRegistry#balancedClient} judges its providers. {@link ServiceClientTest} covers waiting and connecting. */
 @Tag("slow")
 class BalancedClientTest {
     private static final int PORT = 8080;
@@ -193,6 +193,41 @@ class BalancedClientTest {
         });
     }
 
+    @Test
+    void aStrangerAtTheAddressOfADeadMemberGetsNoCall() {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            Host host = rig.providers(1).get(0).host();
+            rig.sleep(15_000);
+            host.powerOff();
+            rig.simulation.await(() -> rig.services.providers("orders").isEmpty());
+            rig.serve(rig.process(host), true);
+            List<Future<?>> calls = rig.load(5, "/0", 1_000);
+            rig.sleep(1_100);
+
+            assertThat(rig.handledByFirst).isZero();
+            assertThat(calls).allSatisfy(call -> assertThat(call.cause()).hasMessageContaining("no ready member"));
+        });
+    }
+
+    @Test
+    void followsAHostNameToItsNewAddress() {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            Member before = rig.process(rig.simulation.addHost("before"));
+            Member after = rig.process(rig.simulation.addHost("after"));
+            rig.serve(before, false);
+            rig.serve(after, true);
+            rig.simulation.nameServer().publish("orders.test", before.host());
+            rig.simulation.await(rig.caller.call(
+                    vertx -> rig.services.offer("orders", PORT, new OfferOptions().setHost("orders.test"))));
+            rig.simulation.await(rig.call("/0", 1_000));
+
+            rig.simulation.nameServer().publish("orders.test", after.host());
+            rig.sleep(3_000);
+            rig.simulation.await(rig.call("/0", 1_000));
+            assertThat(rig.handledByFirst).isOne();
+        });
+    }
+
     @ParameterizedTest
     @CsvSource({"HTTP_1_1, false", "HTTP_2, false", "HTTP_1_1, true"})
     void endsTheCallsToAMachineThatStaysLost(HttpVersion version, boolean withdrawsFirst) {
@@ -257,9 +292,9 @@ class BalancedClientTest {
     }
 
     @Test
-    void theMetersOfAServiceCoverBothClientsAndEndWithTheLast() {
+    void theMetersOfAServiceCoverAllItsClientsAndEndWithTheLast() {
         run(HttpVersion.HTTP_1_1, rig -> {
-            HttpClient other = rig.atCaller(() -> rig.services.httpClient("orders"));
+            HttpClient other = rig.atCaller(() -> rig.services.balancedClient("orders"));
             rig.call("/0", 1_000);
             rig.caller.call(vertx -> other.request(new RequestOptions().setTimeout(1_000)));
             rig.sleep(500);

@@ -61,7 +61,7 @@ class DrainTest {
             cluster.simulation.network().delay(caller.host(), Duration.ofMillis(20));
             List<Future<?>> requests = new ArrayList<>();
             long load = cluster.call(caller, vertx -> {
-                HttpClient client = registry(caller).httpClient("a");
+                HttpClient client = registry(caller).balancedClient("a");
                 return Future.succeededFuture(vertx.setPeriodic(
                         100,
                         tick -> requests.add(client.request(new RequestOptions().setTimeout(5_000))

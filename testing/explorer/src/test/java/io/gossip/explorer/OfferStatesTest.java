@@ -86,7 +86,9 @@ class OfferStatesTest {
             assertThat(states(reader)).containsExactly("a failing!: its check fails, timed out");
             assertThat(cluster.failure(
                             reader,
-                            vertx -> registry(reader).httpClient("a").request(new RequestOptions().setTimeout(1_000))))
+                            vertx -> registry(reader)
+                                    .balancedClient("a")
+                                    .request(new RequestOptions().setTimeout(1_000))))
                     .hasMessageContaining("no ready member offers the service (1 failing: its check fails, timed out)");
             assertThat(discovery(reader).index().explain("a", Selection.ALL.shard(1)))
                     .isEqualTo("no offer matches the selection");

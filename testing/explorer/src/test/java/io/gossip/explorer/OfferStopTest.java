@@ -96,7 +96,7 @@ class OfferStopTest {
                                     .listen(8080)
                                     .compose(server -> registry(provider).offer("orders", server))))));
             HttpClient orders = cluster.call(
-                    caller, vertx -> Future.succeededFuture(registry(caller).httpClient("orders")));
+                    caller, vertx -> Future.succeededFuture(registry(caller).balancedClient("orders")));
             Future<?> response = caller.call(vertx -> orders.request().compose(request -> request.send()));
             HttpServerRequest last = cluster.simulation.await(received.future());
 
@@ -128,7 +128,7 @@ class OfferStopTest {
                             .compose(server -> registry(provider).offer("orders", server))
                             .onComplete(offer));
             HttpClient orders = cluster.call(
-                    caller, vertx -> Future.succeededFuture(registry(caller).httpClient("orders")));
+                    caller, vertx -> Future.succeededFuture(registry(caller).balancedClient("orders")));
             Future<?> response = caller.call(vertx -> orders.request().compose(request -> request.send()));
             HttpServerRequest last = cluster.simulation.await(received.future());
             cluster.call(provider, vertx -> offer.future().result().withdraw());

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@link ServiceRegistry#httpClient} under faults, on separate hosts. */
+/** Tests {@link ServiceRegistry#balancedClient} under faults, on separate hosts. */
 @Tag("slow")
 class ServiceClientTest {
     private static final int PORT = 8080;
@@ -50,8 +50,8 @@ class ServiceClientTest {
     void waitsForItsOwnMemberAndForTheFirstProvider() {
         run(HttpVersion.HTTP_1_1, rig -> {
             Member late = rig.process();
-            Future<String> first =
-                    late.call(vertx -> send(ServiceRegistry.create(vertx).httpClient("orders"), new RequestOptions()));
+            Future<String> first = late.call(
+                    vertx -> send(ServiceRegistry.create(vertx).balancedClient("orders"), new RequestOptions()));
             rig.sleep(2_000);
             rig.join(late);
             rig.sleep(2_000);
@@ -67,7 +67,7 @@ class ServiceClientTest {
         run(HttpVersion.HTTP_1_1, rig -> {
             String deployment = rig.simulation.await(rig.caller.call(vertx -> vertx.deployVerticle(context -> {
                 if (way.equals("undeploy")) {
-                    rig.client = rig.services.httpClient("orders");
+                    rig.client = rig.services.balancedClient("orders");
                 }
                 return Future.succeededFuture();
             })));
@@ -103,7 +103,7 @@ class ServiceClientTest {
                 case "outage" -> rig.simulation.network().partition(List.of(rig.caller.host()));
                 default -> rig.caller.host().block(Port.GOSSIP);
             };
-            calls.addAll(rig.load(seconds * 10, 100, way.equals("no UDP") ? 1_000 : 70_000));
+            calls.addAll(rig.load(seconds * 10, 100, 70_000));
             assertThat(rig.services.providers("orders")).isEmpty();
             fault.end();
 
@@ -189,6 +189,7 @@ class ServiceClientTest {
     @Test
     void anOverloadFailsOnlyTheExcessAndDoesNotSendIt() {
         run(HttpVersion.HTTP_1_1, rig -> {
+            rig.connect(new HttpClientOptions(), new PoolOptions());
             rig.providers(1);
             List<Future<String>> calls = new ArrayList<>();
             while (calls.size() < 400) { // twice as many as five connections can serve
@@ -199,7 +200,9 @@ class ServiceClientTest {
             assertThat(calls.stream().filter(Future::succeeded).count()).isGreaterThan(180);
             assertThat(calls.stream().filter(Future::failed).map(Future::cause))
                     .isNotEmpty()
-                    .allMatch(ConnectException.class::isInstance);
+                    .filteredOn(failure -> !(failure instanceof ConnectException))
+                    .as("sent in order, until the first timeout showed the overload")
+                    .hasSizeLessThanOrEqualTo(5 + 4); // the connections, and the attempts in their pool
         });
     }
 
@@ -223,12 +226,16 @@ class ServiceClientTest {
         run(version, rig -> {
             rig.providers(3);
             rig.failure(rig.call("/60000", 100));
+            rig.sleep(7_000); // for one failure to fade
             assertThat(Set.copyOf(rig.responders(3))).hasSize(3);
 
             Future<String> slow = rig.call("/60000", 3_000);
-            rig.responders(3);
+            rig.simulation.await(Future.all(
+                    Stream.generate(() -> rig.call("/50", 1_000)).limit(6).toList()));
             rig.failure(slow);
+            rig.sleep(10_000);
             assertThat(Set.copyOf(rig.responders(3))).hasSize(3);
+            assertThat(rig.simulation.timeline().toString()).doesNotContain("avoids");
         });
     }
 
@@ -268,6 +275,7 @@ class ServiceClientTest {
     @Test
     void busyProvidersServeALongQueue() {
         run(HttpVersion.HTTP_1_1, rig -> {
+            rig.connect(new HttpClientOptions(), new PoolOptions());
             rig.providers(2);
             List<Future<String>> calls =
                     Stream.generate(() -> rig.call("/3000", 40_000)).limit(100).toList();
@@ -288,7 +296,7 @@ class ServiceClientTest {
             assertThat(rig.failure(rig.process()
                             .call(vertx -> ServiceRegistry.create(vertx)
                                     .where("version", "2")
-                                    .httpClient("orders")
+                                    .balancedClient("orders")
                                     .request())))
                     .hasMessageContainingAll("service orders", "version=2", "no GossipVerticle");
 
@@ -355,11 +363,11 @@ class ServiceClientTest {
             caller = process();
             join(caller);
             services = simulation.await(caller.call(vertx -> Future.succeededFuture(ServiceRegistry.create(vertx))));
-            client = atCaller(() -> services.httpClient("orders", options(version)));
+            client = atCaller(() -> services.balancedClient("orders", options(version)));
         }
 
         void connect(HttpClientOptions options, PoolOptions pool) {
-            client = atCaller(() -> services.httpClient("orders", options, pool));
+            client = atCaller(() -> services.balancedClient("orders", options, pool));
         }
 
         <T> T atCaller(Supplier<T> code) {

@@ -120,7 +120,7 @@ final class ConnectionWatch {
             tap.onClose(() -> remove(connection));
         }
         if (stateOf(endpoint.member) != MemberState.LIVE) {
-            reviewSoon(); // A client without a live provider also tries the dead ones.
+            reviewSoon(); // The member may have died since the choice.
         }
     }
 

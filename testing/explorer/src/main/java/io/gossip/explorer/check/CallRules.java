@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The promises of the guide to service discovery about {@code httpClient} and {@code balancedClient}. */
+/** The promises of the guide to service discovery about {@code balancedClient}. */
 final class CallRules {
     private static final long SLACK_MILLIS = 100;
 
@@ -30,10 +30,13 @@ final class CallRules {
 
     private static final long AVOID_MILLIS = 5_000;
 
-    /** A balanced client has forgotten any trouble after this time, and remembers a single one for at least the next. */
-    private static final long FORGOTTEN_MILLIS = 60_000;
+    /** A client has forgotten any trouble after this time, and remembers a single one for at least the next. */
+    private static final long FORGOTTEN_MILLIS = 120_000;
 
     private static final long REMEMBERED_MILLIS = 4_000;
+
+    /** Trouble stays in the score of a provider for at most this long. */
+    private static final long SCORED_MILLIS = 60_000;
 
     /** A new provider inherits the record of the others. After this time, it has lost what their open calls contributed. */
     private static final long ESTABLISHED_MILLIS = 20_000;
@@ -107,7 +110,7 @@ final class CallRules {
         if (known.isEmpty()) {
             return Reason.NO_PROVIDER;
         }
-        if (call.isBalanced && wasLimited(call, until, known)) {
+        if (wasLimited(call, until, known)) {
             return Reason.PROVIDER_SICK;
         }
         long others = Stream.concat(call.candidates.stream(), call.lastCandidates.stream())
@@ -120,7 +123,7 @@ final class CallRules {
 
     /** {@return whether a sick server held calls of the client during a wait, and the client had had trouble with every provider} */
     private boolean wasLimited(ServiceCall call, double until, List<Offering> known) {
-        List<ServiceCall> recent = callsOfClient(call, call.invoked - FORGOTTEN_MILLIS, until)
+        List<ServiceCall> recent = callsOfClient(call, call.invoked - SCORED_MILLIS, until)
                 .filter(ServiceCall::hadTrouble)
                 .toList();
         return recent.stream().anyMatch(other -> isHeld(other) && other.returned > call.invoked)
@@ -210,7 +213,7 @@ final class CallRules {
             }
             boolean isCalm =
                     !call.candidates.isEmpty() && call.candidates.stream().allMatch(address -> works(call, address));
-            boolean takesTurn = isCalm && (!call.isBalanced || areAllEqual(call));
+            boolean takesTurn = isCalm && areAllEqual(call);
             if (!takesTurn || (!round.isEmpty() && !round.get(0).candidates.equals(call.candidates))) {
                 round.clear();
             }
@@ -218,9 +221,7 @@ final class CallRules {
                 verdict.check(
                         call.sent - call.invoked < ATTEMPT_MILLIS, () -> call + " waited despite " + call.candidates);
             }
-            if (call.isBalanced) {
-                checkPreference(call, verdict);
-            }
+            checkPreference(call, verdict);
             if (takesTurn) {
                 round.add(call);
             }
@@ -235,14 +236,14 @@ final class CallRules {
         return verdict;
     }
 
-    /** {@return whether a balanced client has no open call, and nothing that sets its providers apart} */
+    /** {@return whether a client has no open call, and nothing that sets its providers apart} */
     private boolean areAllEqual(ServiceCall call) {
         return callsOfClient(call, call.invoked - FORGOTTEN_MILLIS, call.invoked)
                         .noneMatch(other -> other.hadTrouble() || other.returned >= call.invoked)
                 && call.candidates.stream().allMatch(address -> isEstablished(call, address));
     }
 
-    /** A balanced call passes over a server that has just been sick, if another one is idle and has a clean record. */
+    /** A call passes over a server that has just been sick, if another one is idle and has a clean record. */
     private void checkPreference(ServiceCall call, Verdict verdict) {
         List<ServiceCall> recent = callsOfClient(call, call.invoked - FORGOTTEN_MILLIS, call.invoked)
                 .toList();

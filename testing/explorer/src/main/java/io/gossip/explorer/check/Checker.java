@@ -83,7 +83,7 @@ public enum Checker {
     CALL_HANDLING,
     /** A call ends within its timeout, and fails only for a reason that the guide names. */
     CALL_FAILURES,
-    /** Calls go to the selected providers that are not paused, or else to paused or silent ones, and do not wait if those work. They take turns, except that balanced calls pass over a sick or busy provider. */
+    /** Calls go to the selected providers that are not paused, or else to paused ones, and do not wait if those work. They take turns, but pass over a sick or busy provider. */
     CALL_ROUTING,
 
     // The remaining rules are the invariants of the protocols.

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One request through {@code ServiceRegistry.httpClient} or {@code balancedClient}. */
+/** One request through {@code ServiceRegistry.balancedClient}. */
 public final class ServiceCall {
     public static final String SERVICE = "orders";
     public static final long TIMEOUT_MILLIS = 5_000;
@@ -23,9 +23,6 @@ public final class ServiceCall {
 
     public final Life caller;
 
-    /** Whether it used {@code balancedClient}. */
-    public boolean isBalanced;
-
     /** The version that its client selects; empty for all. */
     public final String version;
 
@@ -37,7 +34,7 @@ public final class ServiceCall {
     public double sent = History.NEVER;
     public String address = "";
 
-    /** Whether its member had that address as a provider when it was sent, or as a silent one while there was no other. */
+    /** Whether its member had that address as a provider when it was sent. */
     public boolean wasListed;
 
     /** Whether its member had that address only from an earlier process than the one at the other end. */
@@ -76,7 +73,7 @@ public final class ServiceCall {
 
     /** {@return a value that is equal for the calls of one client} */
     public List<Object> client() {
-        return List.of(caller, version, isBalanced);
+        return List.of(caller, version);
     }
 
     /** {@return whether it gave its client a reason to prefer another provider} */
@@ -86,7 +83,7 @@ public final class ServiceCall {
 
     @Override
     public String toString() {
-        return (isBalanced ? "the balanced call of " : "the call of ") + caller
+        return "the call of " + caller
                 + (version.isEmpty() ? "" : " for version " + version) + " from "
                 + History.format(invoked) + " to " + History.format(returned)
                 + (target == null ? "" : ", sent to " + target + " at " + address + " at " + History.format(sent))

@@ -14,21 +14,19 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Calls the service by name, through both clients and over HTTP/1.1 or HTTP/2, and records each call. */
+/** Calls the service by name, over HTTP/1.1 or HTTP/2, and records each call. */
 final class Caller extends VerticleBase {
     /** The versions that clients select. Few providers have version 2, and at times none. */
     static final List<String> SELECTIONS = List.of("", "2");
 
     private final Site site;
     private final Map<String, HttpClient> clients = new HashMap<>();
-    private final Map<String, HttpClient> balancedClients = new HashMap<>();
 
     Caller(Site site) {
         this.site = site;
@@ -45,23 +43,19 @@ final class Caller extends VerticleBase {
         if (site.random.nextInt(3) == 0) {
             options.setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false);
         }
-        // No call waits for a busy pool, so none fails from overload.
-        PoolOptions pool = new PoolOptions().setHttp1MaxSize(1_000);
         for (String version : SELECTIONS) {
-            clients.put(version, registry(vertx, version).httpClient(ServiceCall.SERVICE, options, pool));
-            balancedClients.put(version, registry(vertx, version).balancedClient(ServiceCall.SERVICE, options));
+            clients.put(version, registry(vertx, version).balancedClient(ServiceCall.SERVICE, options));
         }
         return Future.succeededFuture();
     }
 
     void call() {
         ServiceCall call = new ServiceCall(site.life, site.random.nextInt(4) == 0 ? "2" : "", site.now());
-        call.isBalanced = site.random.nextBoolean();
         call.workMillis = site.random.nextInt(4) == 0 ? site.random.nextLong(1, 900) : 1;
         call.candidates = candidates(call);
         String id = Integer.toString(site.history.calls.size());
         site.history.calls.add(call);
-        Objects.requireNonNull((call.isBalanced ? balancedClients : clients).get(call.version))
+        Objects.requireNonNull(clients.get(call.version))
                 .request(new RequestOptions()
                         .setMethod(HttpMethod.POST)
                         .setURI("/orders/" + id)
@@ -84,7 +78,7 @@ final class Caller extends VerticleBase {
                 + connection.remoteAddress().port();
         call.lastCandidates = candidates(call);
         Workload.Server server = site.serverOf(connection);
-        List<Truth.Provider> listed = callable(call).stream()
+        List<Truth.Provider> listed = providers(call).stream()
                 .filter(provider -> provider.address().equals(call.address))
                 .toList();
         call.wasListed = !listed.isEmpty();
@@ -100,13 +94,13 @@ final class Caller extends VerticleBase {
     }
 
     private List<String> candidates(ServiceCall call) {
-        return Truth.preferred(callable(call)).stream()
+        return Truth.preferred(providers(call)).stream()
                 .map(Truth.Provider::address)
                 .toList();
     }
 
-    private List<Truth.Provider> callable(ServiceCall call) {
+    private List<Truth.Provider> providers(ServiceCall call) {
         return site.truth(Objects.requireNonNull(site.discovery().picture()))
-                .callable(ServiceCall.SERVICE, call.version);
+                .providers(ServiceCall.SERVICE, call.version);
     }
 }

@@ -94,7 +94,7 @@ record Route(String path, Function<JsonObject, Stream<?>> rows, Function<Truth, 
         return new Route(
                 "/api/v1/services/" + name + (version.isEmpty() ? "?" : "?where=version:" + version + "&"),
                 Route::providers,
-                truth -> truth.callable(name, version).equals(truth.providers(name, version))
+                truth -> truth.providersOrSilent(name, version).equals(truth.providers(name, version))
                         ? truth.providers(name, version).stream()
                         : Stream.of(UNAVAILABLE));
     }

@@ -81,7 +81,7 @@ final class Truth {
     }
 
     /** {@return the providers, or else the offers of members that fell silent in the last minute} */
-    List<Provider> callable(String name, String version) {
+    List<Provider> providersOrSilent(String name, String version) {
         List<Provider> providers = providers(name, version);
         return providers.isEmpty()
                 ? silent.stream()

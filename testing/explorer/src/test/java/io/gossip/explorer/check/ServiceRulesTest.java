@@ -97,10 +97,6 @@ class ServiceRulesTest extends ForgedHistory {
         history.stateViews.add(new StateView(one, 90_000, atCaller, Map.of()));
     }
 
-    private void balanceAll() {
-        history.calls.forEach(call -> call.isBalanced = true);
-    }
-
     @Test
     void noRulePassesWithNothingToCheck() {
         assertThat(EnumSet.range(Checker.SUBSCRIBERS, Checker.CALL_ROUTING))
@@ -217,13 +213,6 @@ class ServiceRulesTest extends ForgedHistory {
     }
 
     @Test
-    void everyProviderGetsItsTurn() {
-        List<String> both = List.of(offer.address(), offer(three).address());
-        Stream.generate(this::answered).limit(4).forEach(call -> call.candidates = both);
-        assertFails(Checker.CALL_ROUTING);
-    }
-
-    @Test
     void aSickServerExcusesOnlyTheFailureThatItCauses() {
         ServiceCall call = treated(60_000, Treatment.HANGING);
         assertExcused(Checker.CALL_FAILURES, Reason.PROVIDER_SICK);
@@ -237,11 +226,9 @@ class ServiceRulesTest extends ForgedHistory {
     }
 
     @Test
-    void onlyABalancedCallMayWaitForASickServerAndOnlyWithoutAHealthyOne() {
+    void aCallMayWaitForASickServerOnlyWithoutAHealthyOne() {
         ServiceCall earlier = treated(59_000, Treatment.HANGING);
         unsent();
-        assertFails(Checker.CALL_FAILURES);
-        balanceAll();
         assertExcused(Checker.CALL_FAILURES, Reason.PROVIDER_SICK);
         earlier.treatment = Treatment.FAILING;
         assertFails(Checker.CALL_FAILURES);
@@ -251,23 +238,20 @@ class ServiceRulesTest extends ForgedHistory {
     }
 
     @Test
-    void aBalancedCallPassesOverASickServerForAnIdleOne() {
+    void aCallPassesOverASickServerForAnIdleOne() {
         String other = offer(three).address();
         treated(59_000, Treatment.FAILING);
         ServiceCall call = answered();
         call.candidates = List.of(offer.address(), other);
-        assertPasses(Checker.CALL_ROUTING);
-        balanceAll();
         assertFails(Checker.CALL_ROUTING);
         call.address = other;
         assertPasses(Checker.CALL_ROUTING);
     }
 
     @Test
-    void balancedCallsTakeTurnsOnlyAmongIdleProviders() {
+    void callsTakeTurnsOnlyAmongIdleProviders() {
         List<String> both = List.of(offer.address(), offer(three).address());
         Stream.of(60_000, 61_000, 62_000, 63_000).map(this::answered).forEach(call -> call.candidates = both);
-        balanceAll();
         assertFails(Checker.CALL_ROUTING);
         history.calls.get(1).returned = 62_500;
         assertPasses(Checker.CALL_ROUTING);
