@@ -8,6 +8,7 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.Offer;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.eventbus.internal.discovery.PendingResponse;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -28,6 +29,7 @@ import io.vertx.core.http.RequestOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -206,6 +208,32 @@ class BalancedClientTest {
 
             assertThat(rig.handledByFirst).isZero();
             assertThat(calls).allSatisfy(call -> assertThat(call.cause()).hasMessageContaining("no ready member"));
+        });
+    }
+
+    @Test
+    void aBusyServerGetsCallsOnlyWhileTheOtherOneFails() {
+        run(HttpVersion.HTTP_1_1, rig -> {
+            rig.providers(1);
+            Member busy = rig.join(rig.process(rig.simulation.addHost("busy")));
+            rig.serve(busy, false);
+            AtomicLong queueMillis = new AtomicLong(1);
+            rig.simulation.await(busy.call(vertx -> ServiceRegistry.create(vertx)
+                    .offer(
+                            "orders",
+                            PORT,
+                            new OfferOptions()
+                                    .setCheck(() -> Future.succeededFuture(
+                                            new PendingResponse(vertx.timer(queueMillis.get())))))));
+            queueMillis.set(10_000);
+            rig.sleep(15_000);
+            rig.simulation.await(Future.all(rig.load(20, "/0", 1_000)));
+            assertThat(rig.handledByFirst).isEqualTo(20);
+
+            rig.sickness = "503";
+            List<Future<?>> calls = rig.load(100, "/0", 1_000);
+            rig.sleep(1_000);
+            assertThat(calls.stream().filter(call -> !call.succeeded())).hasSizeBetween(3, 6);
         });
     }
 
