@@ -46,9 +46,10 @@ final class RaftMap<K, V> extends AbstractSerializingMap<K, V, String> implement
     @Override
     public Future<Void> put(K key, V value, long ttlMillis) {
         if (!loaded.contains(name, key, value)) {
-            return super.put(key, value, ttlMillis).map(stored -> {
-                loaded.add(name, key, value);
-                return stored;
+            return super.put(key, value, ttlMillis).andThen(stored -> {
+                if (stored.succeeded()) {
+                    loaded.add(name, key, value);
+                }
             });
         }
         return validated(() -> putAgain(encodeKey(key), encodeValue(value), ttl(ttlMillis)));

@@ -125,7 +125,8 @@ final class ConfiguredOffer extends VerticleBase {
                 }
                 // The server may just have become healthy, so only a second rejection changes the host.
                 return connect.get().compose(next -> get(next, path, withName)).transform(third -> {
-                    accept(third.succeeded() && third.result() / 100 == 2 ? withName : !withName);
+                    boolean hasPassed = third.succeeded() && third.result() / 100 == 2;
+                    accept(hasPassed ? withName : !withName);
                     return Future.succeededFuture(second.result());
                 });
             });

@@ -35,7 +35,7 @@ record CallWorkload(int providers, int clients, HttpVersion version, List<Call> 
             double spread = random.nextBoolean() ? 0 : random.nextDouble();
             for (long at : arrivals(random, perSecond * weight / total, length)) {
                 double factor = 1 - spread * random.nextDouble();
-                long slowed = 1 + (long) (factor * (usual + (slowest - usual) * slowdown.applyAsDouble(at)));
+                long slowed = 1 + (long) (factor * (usual + (slowest - usual) * slowdown.applyAsDouble((double) at)));
                 long atOthers = slowsAll ? slowed : 1 + (long) (factor * usual);
                 calls.add(new Call(at, random.nextInt(clients), timeout, slowed, atOthers));
             }
