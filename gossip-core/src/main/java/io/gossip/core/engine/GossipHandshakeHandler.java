@@ -87,7 +87,7 @@ final class GossipHandshakeHandler {
         } else if (message instanceof Message.BadCluster) {
             counters.received(DatagramType.BAD_CLUSTER, requestBytes);
             counters.increment(EngineCounter.BAD_CLUSTERS);
-            members.seedReplies.rejected(source);
+            members.seedReplies.rejected(source, members.trust::isSeed);
             reportOtherCluster(
                     source,
                     source + " rejected this node's cluster id '"

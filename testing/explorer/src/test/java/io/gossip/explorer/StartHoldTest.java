@@ -168,14 +168,16 @@ class StartHoldTest {
         });
     }
 
-    @Test
-    void aMemberWithAWrongClusterIdSaysSo() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aMemberWithAWrongClusterIdIsHeldAndSaysSo(int seeds) {
         run(cluster -> {
             cluster.form();
+            cluster.listSeeds(seeds);
             cluster.options.setClusterId("other");
             Member added = cluster.start(3);
-            cluster.sleep(40);
 
+            assertThat(cluster.becomesReady(added, 90)).isFalse();
             assertThat(reason(added)).contains("cluster id has been rejected", "cluster-id");
         });
     }
@@ -311,7 +313,14 @@ class StartHoldTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MEMBERS, twoOff", "MEMBERS, stale", "MEMBERS, outage", "SEEDS, unknown", "STRICT, oneOff"})
+    @CsvSource({
+        "MEMBERS, twoOff",
+        "MEMBERS, stale",
+        "MEMBERS, outage",
+        "MEMBERS, ipv6",
+        "SEEDS, unknown",
+        "STRICT, oneOff"
+    })
     void otherSeedsHoldItUntilItIsStartedWithoutAHold(StartHold level, String seeds) {
         run(level, cluster -> {
             cluster.seeds(seeds);
@@ -409,6 +418,10 @@ class StartHoldTest {
                 case "oneOff" -> listSeeds(4);
                 case "twoOff" -> listSeeds(5);
                 case "unknown" -> options.setSeedNodes(List.of("unknown.test:7280"));
+                case "ipv6" ->
+                    options.setAdvertiseAddress(hosts.get(0).gossipAddress())
+                            .setListenAddress("[::]:7280")
+                            .setSeedNodes(List.of("[2001:db8::1]:7280", "[2001:db8::2]:7280"));
                 case "stale" -> stale.addAll(lost);
                 case "outage" -> simulation.nameServer().fail("members.test");
                 default -> throw new IllegalArgumentException(kind);

@@ -88,7 +88,7 @@ public final class SeedProbe {
 
     /**
      * Ends the port tests, and returns the {@linkplain Presence#unanswered unanswered} seed nodes that a partition may hide. The
-     * loopback has no partitions, and a dual-stack name lists each member twice.
+     * loopback has no partitions.
      */
     public List<GossipAddress> mayBeCutOff(ClusterAccess access) {
         return mayBeCutOff(access, !presence.isAlone()); // a load balancer may lead this member back to itself
@@ -101,9 +101,22 @@ public final class SeedProbe {
         refused.addAll(finishPortTests());
         refused.retainAll(unanswered);
         return unanswered.stream()
-                .filter(seed -> seed.ip().length == node.self().gossipAddress().ip().length)
+                .filter(seed -> !isOtherVersion(seed))
                 .filter(seed -> !ip(seed).isLoopbackAddress() && !refused.contains(seed))
                 .toList();
+    }
+
+    /**
+     * {@return whether a seed address has the other IP version, and its name also lists this member's} Such a name lists each member
+     * twice, and a member may listen on only one version.
+     */
+    public boolean isOtherVersion(GossipAddress seed) {
+        int ownLength = node.self().gossipAddress().ip().length;
+        return seed.ip().length != ownLength
+                && NodeInternals.of(node).seedAnswers().stream()
+                        .filter(answer -> answer.contains(seed))
+                        .flatMap(List::stream)
+                        .anyMatch(address -> address.ip().length == ownLength);
     }
 
     /** {@return the tested seed nodes whose ports are closed} */

@@ -18,8 +18,7 @@ import java.util.List;
  * @param failedLookups the seed names, and the seed source, whose lookups get no answer
  * @param emptyLookups those that have answered without an address, if that leaves this member without any seed node
  * @param otherSecret the silent seed nodes that send datagrams under another secret
- * @param isClusterIdRejected whether seed nodes are silent, and somebody has rejected this member's cluster id. A stale address
- *     can cause that too, so it only changes the text.
+ * @param isClusterIdRejected whether a silent seed node has rejected this member's cluster id
  */
 record SeedSilence(
         StartHold level,
@@ -48,7 +47,7 @@ record SeedSilence(
             case SEEDS -> areSeveral || !emptyLookups.isEmpty();
             case STRICT -> missing > 0 || !emptyLookups.isEmpty();
         };
-        if (isLikely || !pending.isEmpty()) {
+        if (isLikely || isClusterIdRejected || !pending.isEmpty()) {
             return Cluster.LIKELY;
         }
         return isAlone && (missing > 0 || !emptyLookups.isEmpty()) ? Cluster.POSSIBLE : Cluster.UNLIKELY;

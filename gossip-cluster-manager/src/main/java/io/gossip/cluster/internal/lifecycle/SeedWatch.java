@@ -5,7 +5,6 @@ import io.gossip.common.internal.keys.PendingKeys;
 import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.StartHold;
@@ -86,11 +85,6 @@ final class SeedWatch {
                 lookups.failed(),
                 lookups.areAllEmpty() && seeds.isEmpty() && presence.isAlone() ? lookups.empty() : List.of(),
                 presence.silent(NodeInternals.of(node).seedsWithOtherSecret()),
-                !silent.isEmpty() && isClusterIdRejected(access));
-    }
-
-    private static boolean isClusterIdRejected(ClusterAccess access) {
-        EngineStats.Traffic rejections = access.stats().received().get(EngineStats.DatagramType.BAD_CLUSTER);
-        return rejections != null && rejections.datagrams() > 0;
+                silent.stream().anyMatch(NodeInternals.of(node).seedReplies()::isRejecting));
     }
 }

@@ -91,7 +91,9 @@ class HoldTest {
             serving entries                              | 0   | ever    | ever  | ever
             serving voter                                | 10  | ever    | ever  | ever
             silent                                       | 0   | 30      | 30    | ever
-            silent rejected                              | 0   | 30      | 30    | ever
+            silent rejected                              | 0   | ever    | ever  | ever
+            silent rejected reached reached              | 0   | ever    | ever  | ever
+            silent rejected serving                      | 0   | 0       | 0     | 0
             silent reached                               | 0   | 0       | 0     | ever
             silent silent                                | 0   | ever    | ever  | ever
             silent silent reached                        | 0   | ever    | ever  | ever
@@ -123,7 +125,7 @@ class HoldTest {
             silent silent     | 10.0.0.1:7280, 10.0.0.2   | remove them          | start-hold=off
             silent            | 10.0.0.1:7280             | network              | 30 s
             silent secret     | 7280] use another secret  | secret-file          | start-hold=off
-            silent rejected   | cluster id                | cluster-id           | 30 s
+            silent rejected   | cluster id                | cluster-id           | start-hold=off
             pending           | 10.0.0.1:7280             | network              | start-hold=off
             outage            | shop:7280                 | DNS                  | start-hold=off
             unknown           | shop:7280                 | publishNotReady      | 30 s

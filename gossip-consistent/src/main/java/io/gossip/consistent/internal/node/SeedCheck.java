@@ -95,18 +95,8 @@ final class SeedCheck {
 
     private List<GossipAddress> awaited() {
         return unanswered().stream()
-                .filter(seed -> !ruledOut.contains(seed) && !isOtherVersion(seed))
+                .filter(seed -> !ruledOut.contains(seed) && !probe.isOtherVersion(seed))
                 .toList();
-    }
-
-    /** A dual-stack name lists each member twice, and a member may listen on only one IP version. */
-    private boolean isOtherVersion(GossipAddress seed) {
-        int ownLength = node.self().gossipAddress().ip().length;
-        return seed.ip().length != ownLength
-                && NodeInternals.of(node).seedAnswers().stream()
-                        .filter(answer -> answer.contains(seed))
-                        .flatMap(List::stream)
-                        .anyMatch(address -> address.ip().length == ownLength);
     }
 
     /** Spares a cluster on one machine the wait. Generations are start times by default, and comparable only on one clock. */

@@ -4,12 +4,15 @@ package io.gossip.core.internal.table;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * When each seed address last sent a SYN-ACK that the engine accepted. Nothing else shows that a load balancer or a NAT address
- * leads to the cluster, because no member advertises it.
+ * When each seed address last sent a SYN-ACK that the engine accepted, and which have rejected the cluster id instead. Nothing else
+ * shows that a load balancer or a NAT address leads to the cluster, because no member advertises it.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
@@ -25,6 +28,9 @@ public final class SeedReplies {
     /** Bounded by the seed addresses. */
     private final Map<GossipAddress, Long> replyNanos = new HashMap<>();
 
+    /** Bounded in the same way. A rejection does not expire, because time repairs no wrong cluster id. */
+    private final Set<GossipAddress> rejecting = new HashSet<>();
+
     /** {@return the replies of an engine} Unlike the access, they stay valid after the call. */
     public static SeedReplies of(ClusterAccess access) {
         return ((Source) access).seedReplies();
@@ -32,11 +38,20 @@ public final class SeedReplies {
 
     public void replied(GossipAddress seed, long nowNanos) {
         replyNanos.put(seed, nowNanos);
+        rejecting.remove(seed);
     }
 
     /** Notes that an address leads to another cluster id. */
-    public void rejected(GossipAddress seed) {
-        replyNanos.remove(seed);
+    public void rejected(GossipAddress source, Predicate<GossipAddress> isSeed) {
+        replyNanos.remove(source);
+        if (isSeed.test(source) && rejecting.add(source)) {
+            rejecting.removeIf(isSeed.negate());
+        }
+    }
+
+    /** {@return whether the last response from a seed address rejected the cluster id} */
+    public boolean isRejecting(GossipAddress seed) {
+        return rejecting.contains(seed);
     }
 
     public void roundBegins(long nowNanos) {
