@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.gossip.transport.StartHold;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -117,6 +118,34 @@ class TestClusterTest {
 
         cluster.heal();
         assertThat(cluster.await(ask(members.get(1), members.get(0)))).isEqualTo("member-1");
+    }
+
+    @ClusterTest
+    void aWaitForAHeldMemberFailsWithTheReason(TestCluster cluster) {
+        List<TestMember> members = start(cluster);
+        TestMember member = members.get(0);
+        cluster.partition(member);
+
+        assertThatThrownBy(() -> cluster.await(member.restart()))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll(
+                        "member-1 is held",
+                        members.get(1).address(),
+                        members.get(2).address(),
+                        "start-hold=off");
+
+        cluster.heal();
+        assertThat(member.isReady()).isTrue();
+    }
+
+    @ClusterTest(members = 2)
+    void aMemberIsAddedBesideHungOnesOnlyWithoutTheHold(TestCluster cluster) {
+        start(cluster).forEach(TestMember::pause);
+
+        assertThatThrownBy(cluster::addMember).hasMessageContaining("member-3 is held");
+
+        cluster.options().setStartHold(StartHold.OFF);
+        assertThat(cluster.addMember().isRunning()).isTrue();
     }
 
     @ClusterTest(members = 2)

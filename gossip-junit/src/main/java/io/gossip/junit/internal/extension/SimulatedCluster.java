@@ -31,6 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The members of a test, their verticles and their faults. */
@@ -218,7 +219,8 @@ final class SimulatedCluster implements TestCluster {
         long deadlineNanos = simulation().nowNanos() + LIMIT.toNanos();
         while (!await(hasAllVoters())) {
             if (simulation().nowNanos() > deadlineNanos) {
-                throw new AssertionError("The members have not formed a Raft group within " + describe(LIMIT));
+                throw new AssertionError(
+                        "The members have not formed a Raft group within " + describe(LIMIT) + holds());
             }
             advance(() -> false, POLL_INTERVAL);
         }
@@ -396,8 +398,15 @@ final class SimulatedCluster implements TestCluster {
 
     private void waitUntil(BooleanSupplier condition, Duration limit, String problem) {
         if (!advance(condition, limit)) {
-            throw new AssertionError(problem + " after " + describe(limit));
+            throw new AssertionError(problem + " after " + describe(limit) + holds());
         }
+    }
+
+    /** Any wait may depend on a start, as that for the future of a restart does. */
+    private String holds() {
+        return members.stream()
+                .flatMap(member -> member.holdReason().map(reason -> "\n" + member + " is held: " + reason).stream())
+                .collect(Collectors.joining());
     }
 
     private static String describe(Duration duration) {

@@ -77,6 +77,11 @@ final class SimulatedMember implements TestMember {
         return !process.hasEnded();
     }
 
+    /** {@return why the member is held; empty if it is not} */
+    Optional<String> holdReason() {
+        return Optional.ofNullable(process.node()).filter(node -> hasProcess()).flatMap(Health::holdReason);
+    }
+
     /** {@return whether the cluster manager reaches that many members} */
     boolean sees(long members) {
         return process.reachable().size() == members;
