@@ -23,7 +23,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,6 +79,7 @@ class RecoveryPageIT {
     void theCommandsPrintWhatThePageShows() throws IOException {
         takeABackup();
         loseDisks();
+        loseMachines();
         chooseBetweenTwoGroups();
         restoreIntoANewCluster();
         recoverInMemory();
@@ -122,6 +122,22 @@ class RecoveryPageIT {
         start(1, 2);
         await("two-lost-disks-result");
         assertThat(count()).isEqualTo(107);
+    }
+
+    /** Seed nodes on the loopback never hold a member, so a seed source that fails stands in for the silence of lost machines. */
+    private void loseMachines() {
+        awaitThreeVoters();
+        loseWithDisk(1, 2);
+        crash(0);
+        Future<Member> survivor = launch(options(0).setSeedSource(vertx -> Future.failedFuture("no answer")));
+        await("held-doctor");
+        await("two-lost-disks-status");
+        assertThat(survivor.isComplete()).isFalse();
+        run("two-lost-disks-restart");
+        running.put(0, result(survivor));
+        assertThat(count()).isEqualTo(107);
+        start(1, 2);
+        await("two-lost-disks-result");
     }
 
     private void chooseBetweenTwoGroups() {
@@ -178,26 +194,32 @@ class RecoveryPageIT {
     }
 
     private void start(int... members) {
-        List<Future<Member>> started = new ArrayList<>();
-        for (int member : members) {
-            GossipClusterManager manager = new GossipClusterManager(new GossipNodeOptions()
-                    .setClusterId("shop-production")
-                    .setNodeId("shop-" + member)
-                    .setListenAddress("127.0.0.1:" + gossipPorts.get(member))
-                    .setSeedNodes(gossipPorts.stream()
-                            .map(port -> "127.0.0.1:" + port)
-                            .toList())
-                    .setAdminAddress("127.0.0.1:" + adminPorts.get(member))
-                    .setExpectedMembers(3)
-                    .setConsistentDataDir(isDurable ? directory(member).toString() : null)
-                    .setBackupDownload(true)
-                    .setPhiThreshold(1_000));
-            started.add(Vertx.builder()
-                    .withClusterManager(manager)
-                    .buildClustered()
-                    .map(vertx -> new Member(vertx, Objects.requireNonNull(manager.node()))));
-        }
+        List<Future<Member>> started = IntStream.of(members)
+                .mapToObj(member -> launch(options(member)))
+                .toList();
         IntStream.range(0, members.length).forEach(i -> running.put(members[i], result(started.get(i))));
+    }
+
+    private GossipNodeOptions options(int member) {
+        return new GossipNodeOptions()
+                .setClusterId("shop-production")
+                .setNodeId("shop-" + member)
+                .setListenAddress("127.0.0.1:" + gossipPorts.get(member))
+                .setSeedNodes(
+                        gossipPorts.stream().map(port -> "127.0.0.1:" + port).toList())
+                .setAdminAddress("127.0.0.1:" + adminPorts.get(member))
+                .setExpectedMembers(3)
+                .setConsistentDataDir(isDurable ? directory(member).toString() : null)
+                .setBackupDownload(true)
+                .setPhiThreshold(1_000);
+    }
+
+    private static Future<Member> launch(GossipNodeOptions options) {
+        GossipClusterManager manager = new GossipClusterManager(options);
+        return Vertx.builder()
+                .withClusterManager(manager)
+                .buildClustered()
+                .map(vertx -> new Member(vertx, Objects.requireNonNull(manager.node())));
     }
 
     private void crash(int... members) {

@@ -61,7 +61,7 @@ class DeploymentByNameIT {
         JsonObject config = JsonObject.of("useManagerNode", true);
         assertThat(Waiting.failure(deploy(config))).hasMessageContaining("is not clustered");
 
-        ClusteredVertxMarker.mark(vertx, Optional::empty);
+        ClusteredVertxMarker.mark(vertx, Optional::empty, () -> false);
         assertThat(Waiting.failure(deploy(config))).hasMessageContaining("is not running");
     }
 
@@ -145,7 +145,7 @@ class DeploymentByNameIT {
     private GossipNode managerNode() {
         GossipNode node =
                 Waiting.result(GossipNode.start(vertx, new GossipNodeOptions().setListenAddress("127.0.0.1:0")));
-        ClusteredVertxMarker.mark(vertx, () -> Optional.of(node));
+        ClusteredVertxMarker.mark(vertx, () -> Optional.of(node), () -> false);
         return node;
     }
 

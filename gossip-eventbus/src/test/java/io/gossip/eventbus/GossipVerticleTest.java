@@ -39,7 +39,7 @@ class GossipVerticleTest {
         assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
                 .isTrue();
 
-        ClusteredVertxMarker.mark(cluster.vertx, Optional::empty);
+        ClusteredVertxMarker.mark(cluster.vertx, Optional::empty, () -> false);
 
         assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
                 .isFalse();

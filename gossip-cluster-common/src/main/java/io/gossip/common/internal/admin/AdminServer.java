@@ -11,8 +11,8 @@ import io.vertx.core.Vertx;
  * on the other.
  *
  * <p>It starts in two steps. The port is bound before the join, so that a member with a wrong setting fails before the
- * cluster has seen it, and so that a liveness probe passes during a long join. Everything else needs the event bus, which
- * Vert.x starts after the join. The server stops when Vert.x closes, which also happens after a failed join.
+ * cluster has seen it, and so that a liveness probe passes during a long join. Everything else follows when the member
+ * has joined, and before it may be held, so that an operator can examine it and restart its Raft group. The server stops when Vert.x closes, which also happens after a failed join.
  */
 public interface AdminServer {
     /**
@@ -24,7 +24,7 @@ public interface AdminServer {
     Future<Void> listen(Vertx vertx, GossipNodeOptions options);
 
     /**
-     * Starts to serve the node. Call it once, from any thread, when the event bus runs.
+     * Starts to serve the node. Call it once, from any thread, when the node has joined the cluster and its Raft group.
      *
      * @return a future that completes when the node is served and the address is announced, or the server has stopped
      */

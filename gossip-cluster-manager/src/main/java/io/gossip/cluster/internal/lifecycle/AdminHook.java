@@ -6,7 +6,6 @@ import io.gossip.common.internal.admin.AdminServer;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.environment.Workers;
-import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
@@ -20,9 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class AdminHook {
-    private final AtomicReference<@Nullable Listening> waiting = new AtomicReference<>();
-
-    private record Listening(Vertx vertx, AdminServer server) {}
+    private final AtomicReference<@Nullable AdminServer> waiting = new AtomicReference<>();
 
     /** {@return the same options, once the admin port is bound} */
     public Future<GossipNodeOptions> listen(Vertx vertx, GossipNodeOptions options) {
@@ -32,7 +29,7 @@ public final class AdminHook {
         return Workers.IO
                 .call(vertx, AdminHook::load)
                 .compose(server -> server.listen(vertx, options).map(bound -> {
-                    waiting.set(new Listening(vertx, server));
+                    waiting.set(server);
                     return options;
                 }));
     }
@@ -46,31 +43,15 @@ public final class AdminHook {
                                         + " io.gossip:gossip-web, and keep its META-INF/services in a shaded jar, or remove the setting"));
     }
 
-    /**
-     * Wraps the promise of {@code setNodeInfo}. Vert.x has no callback for the start of the event bus, but completing that
-     * promise is its last step.
-     *
-     * @param node the node of the cluster manager, or null if it has left
-     */
-    public Completable<Void> serveAfter(Completable<Void> busStart, @Nullable GossipNode node) {
-        Listening listening = waiting.getAndSet(null);
-        if (listening == null || node == null) {
-            return busStart;
+    /** Lets the admin server serve the node, without waiting for that. */
+    public void serve(GossipNode node) {
+        AdminServer server = waiting.getAndSet(null);
+        if (server != null) {
+            server.serve(node)
+                    .onFailure(failure -> ClusterManagerStatusRecorder.LOG.log(
+                            Level.ERROR,
+                            "The admin server cannot read the member, and responds with status 503",
+                            failure));
         }
-        return (result, failure) -> {
-            if (failure != null) {
-                busStart.fail(failure);
-                return;
-            }
-            busStart.succeed();
-            // Vert.x may have queued its reaction on the current context.
-            listening.vertx().runOnContext(reacted -> serve(listening.server(), node));
-        };
-    }
-
-    private static void serve(AdminServer server, GossipNode node) {
-        server.serve(node)
-                .onFailure(failure -> ClusterManagerStatusRecorder.LOG.log(
-                        Level.ERROR, "The admin server cannot read the member, and responds with status 503", failure));
     }
 }

@@ -14,6 +14,9 @@ public record GossipAddresses(String prefix) {
     /** The default address prefix. */
     public static final String DEFAULT_PREFIX = "gossip";
 
+    /** The prefix of a cluster manager's admin server. */
+    public static final String ADMIN_PREFIX = "gossip:admin";
+
     /**
      * Validates the prefix.
      *
@@ -24,6 +27,11 @@ public record GossipAddresses(String prefix) {
             throw new IllegalArgumentException(
                     "addressPrefix must not be blank; the default is '" + DEFAULT_PREFIX + "'");
         }
+    }
+
+    /** {@return whether the member uses the event bus} That of an admin server does not, because it runs before the bus starts. */
+    public boolean isOnBus() {
+        return !prefix.equals(ADMIN_PREFIX);
     }
 
     /** {@return the address of each {@link MembersPublication}, by default {@code gossip.members}} */

@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Records that a Vert.x instance is clustered by this library, for modules that do not depend on the cluster manager. Thread-safe. */
@@ -16,13 +17,24 @@ public final class ClusteredVertxMarker {
 
     private static final String KEY = "present";
 
-    private record Mark(Supplier<Optional<?>> node) implements Shareable {}
+    private record Mark(Supplier<Optional<?>> node, BooleanSupplier isStarting) implements Shareable {}
 
     private ClusteredVertxMarker() {}
 
-    /** Records the cluster manager for the lifetime of the instance. {@code node} is empty unless it has joined. */
-    public static void mark(Vertx vertx, Supplier<Optional<?>> node) {
-        marks(vertx).put(KEY, new Mark(node));
+    /**
+     * Records the cluster manager for the lifetime of the instance.
+     *
+     * @param node empty unless it has joined
+     * @param isStarting true until the event bus listens
+     */
+    public static void mark(Vertx vertx, Supplier<Optional<?>> node, BooleanSupplier isStarting) {
+        marks(vertx).put(KEY, new Mark(node, isStarting));
+    }
+
+    /** {@return whether {@code buildClustered()} is still under way, so that the application does not have the instance} */
+    public static boolean isStarting(Vertx vertx) {
+        Mark mark = marks(vertx).get(KEY);
+        return mark != null && mark.isStarting().getAsBoolean();
     }
 
     /** {@return whether the instance is clustered by this library's cluster manager} */

@@ -6,6 +6,7 @@ import io.gossip.common.internal.status.ReloadHealth;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The admin server of a cluster manager: the parent of a {@link GossipWebVerticle} and of a {@link GossipVerticle} on the
  * manager's node. They have an address prefix of their own, so the application can still deploy both with their defaults.
+ * With that prefix they do without the event bus, which does not run while the member is held.
  *
  * <p>The server must respond while the application or the node is blocked, so all three verticles share a
  * {@link DedicatedEventLoop}. Vert.x deploys only on its own loops, so this class starts and stops them itself.
@@ -50,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdminVerticle extends VerticleBase implements AdminServer {
     private static final Logger LOG = VertxAwareLoggerFactory.of(AdminVerticle.class);
-    private static final String PREFIX = "gossip.admin";
+    private static final String PREFIX = GossipAddresses.ADMIN_PREFIX;
     private static final Set<String> TOKEN_KEYS = Set.of("admin-read-token-file", "admin-write-token-file");
 
     private final Promise<Void> nodeStarted = Promise.promise();

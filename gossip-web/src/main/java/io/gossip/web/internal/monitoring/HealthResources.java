@@ -9,6 +9,7 @@ import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.Readiness;
 import io.gossip.eventbus.internal.lifecycle.NoNodeException;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.rendering.UncachedJsonResponder;
@@ -17,6 +18,7 @@ import io.gossip.web.internal.routing.HttpResource;
 import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -39,6 +41,8 @@ import java.util.function.Supplier;
  */
 public final class HealthResources {
     private static final Readiness ALIVE = new Readiness(true, "");
+    private static final Readiness STARTING =
+            new Readiness(false, "the member is still starting; if this persists, read its log");
     static final long TIMEOUT_SECONDS = 2;
     private static final Readiness UNRESPONSIVE = new Readiness(
             false,
@@ -113,11 +117,17 @@ public final class HealthResources {
     }
 
     private void ready(RoutingContext context) {
-        respond(
-                context,
-                probe().compose(found -> Health.isReady(found)
-                        ? statuses.get().map(NodeStatus::readiness)
-                        : Future.succeededFuture(new Readiness(false, Health.describe(found)))));
+        respond(context, probe().compose(found -> readiness(context.vertx(), found)));
+    }
+
+    /** The start can still fail after the hold, for example if the port of the event bus is taken. */
+    private Future<Readiness> readiness(Vertx vertx, List<Problem> found) {
+        if (!Health.isReady(found)) {
+            return Future.succeededFuture(new Readiness(false, Health.describe(found)));
+        }
+        return ClusteredVertxMarker.isStarting(vertx)
+                ? Future.succeededFuture(STARTING)
+                : statuses.get().map(NodeStatus::readiness);
     }
 
     /** A node that does not run has no problems, nor has other code at its address that does not know the request. */

@@ -188,7 +188,7 @@ class AdminServerIT {
     }
 
     @Test
-    void isAliveAndNotReadyDuringTheJoin() {
+    void servesReadsButIsNotReadyBeforeTheEventBusListens() {
         int port = FreePorts.next();
         Promise<Void> joined = Promise.promise();
         Promise<Void> proceed = Promise.promise();
@@ -203,14 +203,41 @@ class AdminServerIT {
             result(joined.future());
 
             assertThat(status(port, "/health/live", "")).isEqualTo(200);
+            await("it serves reads", () -> status(port, "/api/v1/members", "") == 200);
             assertThat(status(port, "/health/ready", "")).isEqualTo(503);
-            assertThat(status(port, "/api/v1/members", "")).isEqualTo(503);
+            assertThat(get(port, "/health/ready").bodyAsString()).contains("still starting");
         } finally {
             proceed.complete();
             clustered.add(result(built));
         }
         await("it is ready", () -> status(port, "/health/ready", "") == 200);
-        await("it serves reads", () -> status(port, "/api/v1/members", "") == 200);
+    }
+
+    @Test
+    void aHeldMemberSaysWhyAndServesTheWholeApi() throws IOException {
+        int port = FreePorts.next();
+        GossipClusterManager manager = new GossipClusterManager(options("a")
+                .setAdminAddress("127.0.0.1:" + port)
+                .setSeedSource(vertx -> Future.failedFuture("the registry is down")));
+        Future<Vertx> built = build(manager);
+        await("the node runs", () -> manager.node() != null);
+        try {
+            await(
+                    "it is held",
+                    () -> get(port, "/api/v1/findings").bodyAsString().contains("start_held"));
+
+            assertThat(status(port, "/health/ready", "")).isEqualTo(503);
+            assertThat(List.of("/health/ready", "/api/v1/findings"))
+                    .allSatisfy(
+                            uri -> assertThat(get(port, uri).bodyAsString()).contains("seed source", "start-hold=off"));
+            assertThat(List.of("/health/live", "/dashboard", "/metrics", "/api/v1/members", "/api/v1/bus"))
+                    .allSatisfy(uri -> assertThat(status(port, uri, "")).isEqualTo(200));
+            assertThat(built.isComplete()).isFalse();
+        } finally {
+            result(Objects.requireNonNull(manager.node()).close());
+        }
+        assertThat(failure(built)).isInstanceOf(IllegalStateException.class);
+        assertFree(port);
     }
 
     @Test
