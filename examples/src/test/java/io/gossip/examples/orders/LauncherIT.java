@@ -3,6 +3,7 @@ package io.gossip.examples.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.GossipClusterManager;
 import io.gossip.core.event.MemberState;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipOptions;
@@ -10,10 +11,15 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.examples.Program;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxBuilder;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.launcher.application.VertxApplication;
+import io.vertx.launcher.application.VertxApplicationHooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +74,50 @@ class LauncherIT {
 
             Waiting.result(view.await(
                     picture -> picture.member("launched").orElseThrow().state() == MemberState.LEFT, Program.TIMEOUT));
+            program.awaitEnd();
+        }
+    }
+
+    /** Seed nodes on the loopback never hold a member, but a seed source that fails does. */
+    static final class HeldLauncher implements VertxApplicationHooks {
+        public static void main(String[] arguments) {
+            new VertxApplication(arguments, new HeldLauncher()).launch();
+        }
+
+        @Override
+        public VertxBuilder createVertxBuilder(VertxOptions options) {
+            GossipNodeOptions node =
+                    GossipNodeOptions.ofProcess().setSeedSource(vertx -> Future.failedFuture("no answer"));
+            return Vertx.builder().with(options).withClusterManager(new GossipClusterManager(node));
+        }
+    }
+
+    @Test
+    void aHeldMemberLogsTheReasonAndTheLimitOfTheLauncherAndLeavesAtSigterm(Vertx vertx) {
+        String address = "127.0.0.1:" + FreePorts.next();
+        GossipOptions observer = new GossipOptions();
+        observer.getNode()
+                .setListenAddress("127.0.0.1:0")
+                .addSeedNode(address)
+                .setPhiThreshold(1_000)
+                .setSilenceTimeoutMillis(0L);
+        Waiting.result(vertx.deployVerticle(new GossipVerticle(observer)));
+        ClusterView view = Waiting.result(ClusterView.follow(vertx, "gossip"));
+
+        try (Program program = new Program(
+                "-Dgossip.node-id=held",
+                "-Dgossip.gossip-addr=" + address,
+                "-Dgossip.expected-members=3",
+                HeldLauncher.class.getName(),
+                MAIN,
+                "-cluster")) {
+            program.awaitLine(".*seed source.*VERTX_STARTUP_TIMEOUT_SECONDS.*");
+            Waiting.result(view.await(picture -> picture.member("held").isPresent(), Program.TIMEOUT));
+
+            program.terminate();
+
+            Waiting.result(view.await(
+                    picture -> picture.member("held").orElseThrow().state() == MemberState.LEFT, Program.TIMEOUT));
             program.awaitEnd();
         }
     }

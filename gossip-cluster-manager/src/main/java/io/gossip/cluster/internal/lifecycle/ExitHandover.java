@@ -12,6 +12,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.NodeLocal;
 import io.vertx.core.Context;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The member first tells the others that it is nobody's heir, so that members that all exit do not wait for each other. The
  * handovers use the messages of a close.
+ *
+ * <p>A member that is still starting leaves instead. Its application has no Vert.x to close, and may have a hook that waits for the
+ * start, which a hold would block for ever.
  *
  * <p><b>Threads:</b> every step runs on the node's event loop, because {@code System.exit} may block any of the application's.
  */
@@ -90,14 +94,16 @@ public final class ExitHandover {
     /** Begins to drain, from any thread; {@return completes when the process may end} The handovers log their failures. */
     public CompletableFuture<Void> run() {
         try {
-            context.runOnContext(now -> node.withState(this::announce)
-                    .compose(known -> known)
-                    .transform(known -> handOver())
+            context.runOnContext(now -> (ClusteredVertxMarker.isStarting(context.owner()) ? node.close() : drain())
                     .onComplete(ended -> done.complete(null)));
         } catch (RejectedExecutionException closed) {
             done.complete(null);
         }
         return done;
+    }
+
+    private Future<Void> drain() {
+        return node.withState(this::announce).compose(known -> known).transform(known -> handOver());
     }
 
     private Future<Set<NodeIdentity>> announce(ClusterAccess access) {
