@@ -45,7 +45,7 @@ spec:
           startupProbe:  # waits for the verticles, which /health/ready does not
             tcpSocket: {port: http}
             periodSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 43200  # a day, because a restart does not help a held member
           readinessProbe:
             httpGet: {path: /health/ready, port: admin}
             periodSeconds: 2
