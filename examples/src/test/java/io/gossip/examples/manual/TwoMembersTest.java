@@ -28,8 +28,13 @@ class TwoMembersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE, false, false", "EVENTUAL_MAP, true, true", "THIRD_MEMBER, true, true", "AVAILABLE, false, true"})
-    void aMachineIsLostAndReplaced(Choice choice, boolean worksMeanwhile, boolean worksAfterwards) {
+    @CsvSource({
+        "NONE, false, false, true",
+        "EVENTUAL_MAP, true, true, true",
+        "THIRD_MEMBER, true, true, false",
+        "AVAILABLE, false, true, false"
+    })
+    void aMachineIsLostAndReplaced(Choice choice, boolean worksMeanwhile, boolean worksAfterwards, boolean isHeld) {
         Simulation.run(1, simulation -> {
             List<Host> hosts = Stream.of("survivor", "lost", "third")
                     .limit(choice == Choice.THIRD_MEMBER ? 3 : 2)
@@ -52,7 +57,13 @@ class TwoMembersTest {
             simulation.sleep(Duration.ofSeconds(20));
             assertThat(writes(simulation, survivor)).as("while it is missing").isEqualTo(worksMeanwhile);
 
-            simulation.await(start.apply(simulation.addHost("replacement")).ready());
+            Member replacement = start.apply(simulation.addHost("replacement"));
+            if (isHeld) {
+                simulation.sleep(Duration.ofMinutes(1));
+                assertThat(replacement.ready().isComplete()).isFalse();
+            } else {
+                simulation.await(replacement.ready());
+            }
             simulation.sleep(Duration.ofSeconds(20));
             assertThat(writes(simulation, survivor))
                     .as("beside its replacement")
