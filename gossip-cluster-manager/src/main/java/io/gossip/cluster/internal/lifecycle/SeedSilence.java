@@ -85,7 +85,8 @@ record SeedSilence(
                     + " Start the seed nodes that do not run, or remove them from seed");
         }
         if (!failedLookups.isEmpty()) {
-            sentences.add("Check DNS or the seed source; an earlier warning in the log has the error");
+            sentences.add("Check DNS or the seed source; an earlier warning in the log has the error."
+                    + " In Kubernetes, a Service without publishNotReadyAddresses can fail in this way too");
         }
         if (!emptyLookups.isEmpty()) {
             sentences.add("Check seed, which should also list members that are not ready"
