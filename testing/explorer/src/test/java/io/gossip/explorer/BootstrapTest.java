@@ -181,9 +181,11 @@ class BootstrapTest {
             fleet.simulation.runUntil(refused::isComplete, ofMinutes(3));
 
             assertThat(refused.cause()).hasMessageContaining(off.gossipAddress());
-            assertThat(fleet.group(first).trouble()).contains(off.gossipAddress(), "--allow-empty");
+            assertThat(fleet.group(first).trouble())
+                    .contains(off.gossipAddress(), "remove the seed nodes")
+                    .doesNotContain("--allow-empty");
             assertThat(fleet.simulation.timeline().toString().lines())
-                    .anyMatch(line -> line.contains(off.gossipAddress()) && line.contains("--allow-empty"));
+                    .anyMatch(line -> line.contains(off.gossipAddress()) && line.contains("remove the seed nodes"));
 
             switch (wayOut) {
                 case START_THE_HOST -> fleet.launch(off);

@@ -176,9 +176,7 @@ public final class RaftFailureMessages {
     public static String bootstrapDelayed(String obstacle) {
         return NOT_BOOTSTRAPPED + obstacle
                 + ". A group may be running there, so the bootstrap waits. Check the network, cluster-id and the secret,"
-                + " start or remove the seed nodes that do not run, and stop other members that cannot be reached."
-                + " If you are sure that no group is running,"
-                + " 'gossip group restart --url URL --node ID --allow-empty' creates an empty one";
+                + " start or remove the seed nodes that do not run, and stop other members that cannot be reached";
     }
 
     public static String twoGroups(String one, String other) {
