@@ -63,6 +63,18 @@ class WrongSecretTest {
     }
 
     @Test
+    void aMajorityOfNewMembersWithTheRightSecretAndAWrongClusterIdIsHeld() {
+        run(cluster -> {
+            cluster.form("a");
+            cluster.shared.setClusterId("other");
+            List<Member> added = cluster.startAll("a", "a", "a", "a");
+
+            cluster.assertHeldAfter(40, added);
+            assertThat(reason(added.get(0))).contains("another secret or cluster id");
+        });
+    }
+
+    @Test
     @Tag("long")
     void aMajorityOfNewMembersIsHeldUntilItsFileIsCorrected() {
         run(cluster -> {

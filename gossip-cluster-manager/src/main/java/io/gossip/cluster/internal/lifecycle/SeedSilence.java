@@ -60,7 +60,7 @@ record SeedSilence(
     /** {@return the evidence as clauses; empty if there is none} */
     String observation() {
         List<String> clauses = new ArrayList<>();
-        add(clauses, "the seed nodes ", otherSecret, " use another secret, or only one side encrypts");
+        add(clauses, "the seed nodes ", otherSecret, " use another secret or cluster id, or only one side encrypts");
         add(clauses, "the seed nodes ", unexplained(), " do not respond");
         add(clauses, "the keys of the seed nodes ", pending, " have not arrived");
         add(clauses, "the lookups of ", failedLookups, " fail");
@@ -75,7 +75,7 @@ record SeedSilence(
     String advice() {
         List<String> sentences = new ArrayList<>();
         if (hasOtherSecret()) {
-            sentences.add("Correct the secret-file, or undo the update");
+            sentences.add("Correct the secret-file or the cluster-id, or undo the update");
         }
         if (isClusterIdRejected) {
             sentences.add("Compare cluster-id with that of the running members");

@@ -97,8 +97,8 @@ public final class EncryptedTransport implements Transport {
         };
         // The level is part of the subject, so that a neighbour cannot suppress a warning.
         log.log(level, List.of(reason, level), () -> text(reason, datagram));
-        if (reason == DatagramRejectionReason.PLAIN || reason == DatagramRejectionReason.UNKNOWN_SECRET) {
-            mismatchHandler.accept(datagram.source());
+        if (reason != DatagramRejectionReason.REPLAYED) {
+            mismatchHandler.accept(datagram.source()); // the key also depends on the cluster id
         }
     }
 
