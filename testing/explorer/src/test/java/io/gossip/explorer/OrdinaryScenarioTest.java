@@ -25,7 +25,7 @@ class OrdinaryScenarioTest {
             .with(Trait.ORDINARY)
             .with(Trait.FULL_WORKLOAD)
             .startAll()
-            .sleep(5_000);
+            .sleep(9_800);
 
     @Test
     void clientsAndStopsWaitForAMemberThatFailsReadiness() {

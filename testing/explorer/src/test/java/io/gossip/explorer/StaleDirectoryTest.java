@@ -119,7 +119,7 @@ class StaleDirectoryTest {
             cluster.host(0).disk().copyTo(cluster.host(2));
             cluster.add(0, 20);
             cluster.launch(2, 0);
-            cluster.sleep(8);
+            cluster.sleep(38); // the copy is held for 30 s, because its only seed node is its twin
             cluster.powerOff(0);
             cluster.start(1);
             cluster.awaitVoters(1, 2);

@@ -191,7 +191,7 @@ class VoterLossScenarioTest {
     @CsvSource({"1, false", "2, true"})
     void aVoterThatMissedTheBeginningOfAStopTakesTheVoteInTime(long randomSeed, boolean isPaused) {
         Scenario crashed =
-                Scenario.of(randomSeed, 3, Seeds.ALL).startAll().sleep(5_000).powerOff(2);
+                Scenario.of(randomSeed, 3, Seeds.ALL).startAll().sleep(9_800).powerOff(2);
         Scenario absent = isPaused ? crashed.pause(3, 20_000) : crashed.isolate(3, 20_000);
 
         Outcome outcome = passes(absent.sleep(500).stop(1).awaitEnd(1).sleep(5_000), Checker.QUORUM);
@@ -203,7 +203,7 @@ class VoterLossScenarioTest {
     @Test
     void aVoterRemembersAStopWhileItIsCutOff() {
         Scenario stopping =
-                Scenario.of(4, 3, Seeds.ALL).startAll().sleep(5_000).powerOff(2).stop(1);
+                Scenario.of(4, 3, Seeds.ALL).startAll().sleep(9_800).powerOff(2).stop(1);
         Scenario elected = stopping.sleep(10_000).isolate(3, 5_000).sleep(7_000).pause(1, 1_500);
 
         Outcome outcome = passes(Runner.run(elected.sleep(13_000).kill(1).sleep(5_000)), Checker.QUORUM);
