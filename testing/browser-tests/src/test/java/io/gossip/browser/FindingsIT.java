@@ -206,7 +206,7 @@ class FindingsIT {
                 ReservedKeys.GROUP,
                 new RaftGroupMembershipAnnouncement(openPort, "g").write(),
                 Setup.KEY,
-                new Setup(expectedMembers, seeds, "members").write());
+                new Setup(expectedMembers, seeds, "off").write());
     }
 
     /** The group works, but there is no directory to report its size. */
