@@ -91,8 +91,8 @@ public final class OfferOptions {
      * fails, takes over 2 s, or has the result {@code false} or a {@code CheckResult} or {@code Status} of vertx-health-check that is down.
      * The service is listed from a success until two consecutive failures.
      *
-     * <p>If checks are late because they had to wait for their context, the provider is busy. It stays listed as a last resort, like a
-     * paused one, and fails only if that context has made no progress for a minute.
+     * <p>If checks are late because they had to wait for their context, or while its worker pool is full, the provider is busy. It stays
+     * listed as a last resort, like a paused one, and fails only if no check has passed for a minute.
      *
      * <p>Each instance of a verticle runs its own check, and one that passes keeps the offer listed. If an instance makes the same
      * offer again, its new check replaces those of all instances. When a drain ends, the offer needs a new success.

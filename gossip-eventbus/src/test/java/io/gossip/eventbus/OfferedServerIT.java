@@ -14,6 +14,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,7 +74,31 @@ class OfferedServerIT {
         awaitState("ready: ");
     }
 
+    @Test
+    void aCheckThatWaitsForAFullWorkerPoolMakesItALastResort() {
+        OfferOptions options = new OfferOptions().setCheck(() -> vertx.executeBlocking(() -> true, false));
+        offer("127.0.0.1", new DeploymentOptions().setWorkerPoolName("one").setWorkerPoolSize(1), options);
+        awaitState("ready: ");
+        Semaphore work = new Semaphore(0);
+
+        Future<?> done = context.future()
+                .result()
+                .executeBlocking(Executors.callable((Runnable) work::acquireUninterruptibly), false);
+        try {
+            awaitState("paused: its server is busy");
+        } finally {
+            work.release();
+        }
+
+        Waiting.result(done);
+        awaitState("ready: ");
+    }
+
     private void offer(String host, ThreadingModel threads, OfferOptions options) {
+        offer(host, new DeploymentOptions().setThreadingModel(threads), options);
+    }
+
+    private void offer(String host, DeploymentOptions deployment, OfferOptions options) {
         Waiting.result(vertx.deployVerticle(
                 own -> {
                     context.complete(own);
@@ -84,7 +109,7 @@ class OfferedServerIT {
                             .compose(listening ->
                                     ServiceRegistry.create(vertx, "a").offer("orders", listening, options));
                 },
-                new DeploymentOptions().setThreadingModel(threads)));
+                deployment));
     }
 
     private void awaitState(String state) {
