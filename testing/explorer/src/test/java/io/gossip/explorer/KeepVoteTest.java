@@ -197,13 +197,15 @@ class KeepVoteTest {
         });
     }
 
-    @Test
-    void anUpdateAfterScalingToTwoStallsBeforeItDeletesTheLastDirectory() {
+    /** A leader that has not stepped down yet gives the new member a log. */
+    @ParameterizedTest(name = "replaced after {0} s")
+    @ValueSource(ints = {0, 1, 2, 10})
+    void anUpdateAfterScalingToTwoStallsBeforeItDeletesTheLastDirectory(int seconds) {
         run(true, cluster -> {
             cluster.stop(2);
             cluster.sleep(60);
             cluster.stop(0);
-            cluster.sleep(10); // a leader that has not stepped down yet would give the new member a log
+            cluster.sleep(seconds);
             cluster.launch(3, 3);
             cluster.sleep(330);
             assertThat(cluster.isReady(3)).isFalse();

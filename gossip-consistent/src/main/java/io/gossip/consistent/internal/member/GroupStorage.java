@@ -54,16 +54,22 @@ public final class GroupStorage {
     void open(Journal.Opened opened, Runnable listener) {
         onStored = listener;
         damage = opened.damage();
-        StoredGroup group = opened.journal().group();
-        // A member that has only joined a group without a leader stores its name. It must not escape its hold by a
-        // restart.
-        hasHistory = damage != null
-                || (group != null
-                        && (!group.voters().isEmpty() || opened.replica() != null || opened.retired() != null));
+        hasHistory = damage != null || hasBelonged(opened);
         use(opened);
         if (damage != null) {
             environment.error(RaftFailureMessages.damaged(damage));
         }
+    }
+
+    /** A new member stores its group's name and a learner's log while it is held, and must not escape the hold by a restart. */
+    private static boolean hasBelonged(Journal.Opened opened) {
+        StoredGroup group = opened.journal().group();
+        StoredReplica log = opened.replica();
+        if (group == null) {
+            return false;
+        }
+        return opened.retired() != null
+                || (log == null ? !group.voters().isEmpty() : log.voters().contains(log.self()));
     }
 
     /** {@return a new journal in place of the one that has failed} Nothing is stored until it is passed to {@link #recover}. */
@@ -177,7 +183,7 @@ public final class GroupStorage {
         return journal != null;
     }
 
-    /** {@return whether an earlier process has belonged to a group with this directory, and has had a log or known its voters} */
+    /** {@return whether an earlier process has voted with this directory, or has been a spare member beside a complete group} */
     boolean hasHistory() {
         return hasHistory;
     }

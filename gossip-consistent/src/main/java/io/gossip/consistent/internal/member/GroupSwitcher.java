@@ -520,7 +520,9 @@ final class GroupSwitcher {
         if (storage.isDurable() && node != null && node.leader() != null) {
             voters = node.electors();
         } else if (storage.isDurable() && groups.peers().leader(own.name()) != null) {
-            voters = groups.peers().voters(own.name());
+            // A member that the group still needs is no spare one, whose restart would end its hold.
+            List<String> announced = groups.peers().voters(own.name());
+            voters = announced.size() >= settings.voters() ? announced : voters;
         }
         storage.remember(own, voters, local.state().rival());
     }
