@@ -53,7 +53,7 @@ public final class MemberLog implements MemberStore {
      *
      * @param directory the data directory; {@link #open} creates it if it is missing, provided that its parent exists
      * @param storesKeys whether the log has the member's keys. Only then does a damaged line prevent the start: a member writes its
-     *     identity and its peers anew
+     *     identity and its peers again
      */
     public MemberLog(Disk disk, LongSupplier wallMillis, Path directory, boolean storesKeys) {
         this.storesKeys = storesKeys;

@@ -165,7 +165,7 @@ public final class RaftFailureMessages {
         int required = expected / 2 + 1;
         if (live >= required) {
             return NOT_BOOTSTRAPPED + "enough members are live (" + live + " of " + expected
-                    + "), but they have not formed it."
+                    + "), but they have not formed it yet. That can take one lock-lease."
                     + " If this lasts, check that the members can reach each other's peer port";
         }
         return NOT_BOOTSTRAPPED + live + " of " + expected + " expected members are live, and " + required

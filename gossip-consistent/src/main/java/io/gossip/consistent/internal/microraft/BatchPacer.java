@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * entry. The channel is ordered, so the follower accepts those if the batch has arrived, and rejects them if it was lost. They
  * are ordinary Raft requests, so safety does not depend on that order. The size of a batch follows the measured round trips,
  * because heartbeats wait behind it. The shortest round trip stands for the latency, which smaller batches would not reduce.
- * The latency can rise, as can the flush time. So each late batch lowers the size, and at the lowest, the latency is measured anew.
+ * The latency can rise, as can the flush time. So each late batch lowers the size, and at the lowest, the latency is measured again.
  *
  * <p><b>Threads:</b> not thread-safe.
  */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Traffic.</b> Only the {@value #MAX_RELAYED} departed members with the greatest generations are relayed. The others are
  * <i>archived</i>: still listed, but neither in the digest nor probed. A V2 digest is brief only between peers that relay the same
- * members, so the choice follows from replicated facts. A timeout would begin anew at each joining member, and a verified crash is
+ * members, so the choice follows from replicated facts. A timeout would begin again at each joining member, and a verified crash is
  * known only to those that were there.
  *
  * <p><b>Capacity.</b> A full member list gives up a departed or crashed member for a new one.
