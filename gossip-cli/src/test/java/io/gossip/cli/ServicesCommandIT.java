@@ -68,8 +68,10 @@ final class ServicesCommandIT {
                 new LocalNode(vertx, "two").seedNodes(one.gossipAddress()).start();
         offer(two, "orders/8081", JsonObject.of("metadata", JsonObject.of("version", "2")));
         LocalNode.await("a provider", () -> one.run("services", "orders").status() == 0);
-        assertThat(one.run("members", "--service=orders").out()).contains("two").doesNotContain("one");
-        assertThat(one.run("services", "ordres").err()).contains("no offer of 'ordres'");
+        assertThat(one.run("members", "--service=orders").out())
+                .contains("two", "orders")
+                .doesNotContain("one");
+        assertThat(one.run("services", "ordres").err()).contains("no offer of 'ordres'", "Did you mean 'orders'?");
         assertThat(one.run("drain", "orders").status()).isOne();
         assertThat(two.run("drain", "--node=one").status()).isOne();
 

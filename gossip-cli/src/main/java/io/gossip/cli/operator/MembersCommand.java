@@ -2,15 +2,12 @@
 package io.gossip.cli.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.gossip.cli.client.NodeHttpClient;
-import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,12 +35,14 @@ public final class MembersCommand extends AbstractHttpApiCommand {
     @Override
     int run(NodeHttpClient node) {
         Map<String, String> parameters = parameters("state", all ? "all" : "live");
+        if (service != null) {
+            parameters.put("service", service);
+        }
         return watch ? watch(node, parameters) : list(node, parameters);
     }
 
     private int list(NodeHttpClient node, Map<String, String> parameters) {
         return node.await(PATH, parameters, "", Duration.ZERO)
-                .map(response -> selected(node, response))
                 .map(response -> show(response, table(response.json())))
                 .orElse(DONE);
     }
@@ -53,8 +52,7 @@ public final class MembersCommand extends AbstractHttpApiCommand {
         parameters.put("wait", WAIT.toSeconds() + "s");
         String[] known = {"", ""};
         return new WatchModeRetryLoop(streams)
-                .run(() -> node.await(PATH, parameters, known[0], WAIT).ifPresent(latest -> {
-                    NodeHttpClient.Response response = selected(node, latest);
+                .run(() -> node.await(PATH, parameters, known[0], WAIT).ifPresent(response -> {
                     known[0] = response.tag();
                     String shown = json ? response.json().path("members").toString() : table(response.json());
                     if (!shown.equals(known[1])) {
@@ -64,32 +62,6 @@ public final class MembersCommand extends AbstractHttpApiCommand {
                         show(response, shown);
                     }
                 }));
-    }
-
-    /** Applies {@code --service}. The filter of the route knows only the registered service of each member. */
-    private NodeHttpClient.Response selected(NodeHttpClient node, NodeHttpClient.Response response) {
-        String name = service;
-        if (name == null || !(response.json().path("members") instanceof ArrayNode members)) {
-            return response;
-        }
-        Set<JsonNode> offering = offering(node, name);
-        members.removeIf(member -> !offering.contains(member.path("id"))
-                && !name.equals(member.path("service").path("type").textValue()));
-        return new NodeHttpClient.Response(response.tag(), response.json().toString(), response.json());
-    }
-
-    /** A member lists the members before it lists offers, which takes a complete view. */
-    private Set<JsonNode> offering(NodeHttpClient node, String name) {
-        try {
-            return node.get(ServicesCommand.OFFERS, Map.of("service", name))
-                    .path("offers")
-                    .valueStream()
-                    .map(offer -> offer.path("id"))
-                    .collect(Collectors.toSet());
-        } catch (CommandException unavailable) {
-            streams.printError("only registered services are matched: " + unavailable.getMessage());
-            return Set.of();
-        }
     }
 
     private static String table(JsonNode response) {
@@ -118,7 +90,7 @@ public final class MembersCommand extends AbstractHttpApiCommand {
                             : member.path("state").asText(),
                     id.path("generation_id").asText(),
                     id.path("gossip_advertise_addr").asText(),
-                    service(member.path("service")),
+                    services(member),
                     member.path("keys").asText(),
                     member.path("http").asText("-"),
                     hasZones ? member.path("zone").asText("-") : "",
@@ -127,13 +99,22 @@ public final class MembersCommand extends AbstractHttpApiCommand {
         return table.toString();
     }
 
-    private static String service(JsonNode service) {
-        if (!service.isObject()) {
-            return "-";
+    /** The registered service comes first, with its shard. */
+    private static String services(JsonNode member) {
+        JsonNode registered = member.path("service");
+        String type = registered.path("type").textValue();
+        StringJoiner names = new StringJoiner(",").setEmptyValue("-");
+        if (type != null) {
+            names.add(
+                    registered.path("sharded").asBoolean()
+                            ? type + "/" + registered.path("shard").asText()
+                            : type);
         }
-        String type = service.path("type").asText();
-        return service.path("sharded").asBoolean()
-                ? type + "/" + service.path("shard").asText()
-                : type;
+        member.path("offers")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(name -> !name.equals(type))
+                .forEach(names::add);
+        return names.toString();
     }
 }

@@ -8,6 +8,7 @@ import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.discovery.Listing;
 import io.gossip.eventbus.internal.discovery.OfferStatus;
 import io.gossip.eventbus.internal.discovery.ProviderIndex;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
@@ -26,7 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Renders the bodies of {@code GET /api/v1/members} and {@code GET /api/v1/members/{nodeId}}. The list is built from
@@ -44,24 +47,38 @@ final class MemberSummaryRenderer {
     private final MemberFragmentCache<byte[]> fragments =
             new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
     private final MemberFragmentCache<DataDigest> digests = new MemberFragmentCache<>(MemberSummaryRenderer::digest);
+    private final MemberFragmentCache<List<String>> offers =
+            new MemberFragmentCache<>(MemberSummaryRenderer::offerNames);
 
     /**
      * A filter over members. An empty component matches all members.
      *
      * @param state the required state
-     * @param service the required service type
+     * @param service a service that the member offers or has registered
      * @param nodeId the required node id
      */
-    record Filter(Optional<MemberState> state, Optional<String> service, Optional<String> nodeId) {
-        boolean matches(MemberPicture member) {
-            return state.map(required -> member.state() == required).orElse(true)
-                    && nodeId.map(required -> member.identity().nodeId().equals(required))
-                            .orElse(true)
-                    && service.map(required -> member.service()
-                                    .filter(offered -> offered.type().equals(required))
-                                    .isPresent())
+    record Filter(Optional<MemberState> state, Optional<String> service, Optional<String> nodeId) {}
+
+    /** Returns a test of the positions in the snapshot's list of members. */
+    private IntPredicate matching(Filter filter, ClusterPicture picture) {
+        List<List<String>> offered = filter.service().isPresent() ? offers.of(picture) : List.of();
+        return i -> {
+            MemberPicture member = picture.members().get(i);
+            return filter.state().map(member.state()::equals).orElse(true)
+                    && filter.nodeId().map(member.identity().nodeId()::equals).orElse(true)
+                    && filter.service()
+                            .map(name -> offered.get(i).contains(name))
                             .orElse(true);
-        }
+        };
+    }
+
+    /** Returns the names of the services that a member offers in any state, including its registered service. */
+    private static List<String> offerNames(MemberPicture member) {
+        return OfferStatus.published(member, Listing.of(member)).stream()
+                .map(OfferStatus::name)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Renders the members that match a filter. */
@@ -71,7 +88,7 @@ final class MemberSummaryRenderer {
         target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
         target.append(Utf8JsonWriter.bytes(picture.clusterId()));
         target.append(",\"members\":");
-        target.appendArray(members, i -> filter.matches(picture.members().get(i)));
+        target.appendArray(members, matching(filter, picture));
         target.append("}");
         return new RenderedJsonDocument(
                 onData ? dataTag(filter, picture) : EntityTag.of(picture, LIST), target.finish());
@@ -83,7 +100,10 @@ final class MemberSummaryRenderer {
     }
 
     EntityTag dataTag(Filter filter, ClusterPicture picture) {
-        return digests.of(picture, filter::matches)
+        List<DataDigest> all = digests.of(picture);
+        return IntStream.range(0, all.size())
+                .filter(matching(filter, picture))
+                .mapToObj(all::get)
                 .reduce(DataDigest.of(picture.clusterId()), DataDigest::plus)
                 .tag();
     }
@@ -100,7 +120,7 @@ final class MemberSummaryRenderer {
     }
 
     private static JsonObject json(MemberPicture member) {
-        JsonObject json = member.summary().toJson();
+        JsonObject json = member.summary().toJson().put("offers", new JsonArray(offerNames(member)));
         member.since().ifPresent(since -> json.put("since_ms", since.toEpochMilli()));
         member.zone().ifPresent(zone -> json.put("zone", zone));
 
