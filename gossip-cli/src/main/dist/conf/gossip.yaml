@@ -39,13 +39,14 @@
 # creates the key and prints the trusted-signer value. Signatures protect the state only on members that set that value.
 #identity-key: identity.pem
 
-# The service that this member announces for service discovery, or "none". Default: api_gateway.
+# The service that this member announces for service discovery, or "none".
+# Default: api_gateway for a member on the loopback that has no offer, and otherwise none.
 #service: searcher
 
 # The shard of that service. Default: 0.
 #shard: 3
 
-# Servers beside this member, which it offers while their checks pass. Default: none. Set "service: none" with it.
+# Servers beside this member, which it offers while their checks pass. Default: none.
 #offer:
 #  reports: http://:9100/health+version=2
 

@@ -208,6 +208,19 @@ final class ConfigCommandTest {
     }
 
     @Test
+    void saysWhoHasASettingThatTheProgramLacks() throws IOException {
+        Path shared = Files.writeString(directory.resolve("shop.properties"), "cluster-id=shop\nbus-port=7290\n");
+
+        CommandResult run = CommandResult.of("config", "--check", shared.toString());
+
+        assertThat(run.status()).isNotZero();
+        assertThat(run.err())
+                .contains(":2: ", "'bus-port'", "only applications")
+                .doesNotContain("unknown");
+        assertThat(CommandResult.of("node", "--bus-port=7290").err()).contains("only applications");
+    }
+
+    @Test
     void aNodeDoesNotStartWithABadFile() throws IOException {
         Path bad = Files.writeString(directory.resolve("bad.yaml"), "# who\nfanuot: 5\n");
 

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.config.internal.option.ConfigKeyMetadata;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.startup.ProgramKeys;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -480,6 +484,46 @@ final class ValidatedNodeConfigTest {
         assertThat(configuration.serviceWarning(GossipAddress.parse(advertised)).stream())
                 .hasSize(warns ? 1 : 0)
                 .allSatisfy(warning -> assertThat(warning).contains(advertised, "--service-host"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --seed=127.0.0.1:7280                         | api_gateway
+            --seed=members:7280                           |
+            --gossip-addr=10.1.0.7:7280                   |
+            --listen-addr=0.0.0.0:80                      |
+            --advertise-addr=10.1.0.7:7280                |
+            --offer=fx=tcp://:9100                        |
+            --seed=members:7280 --service-type=fx=true    |
+            --seed=members:7280 --service-host=gateway:80 | api_gateway
+            --seed=members:7280 --service=api_gateway     | api_gateway
+            --offer=fx=tcp://:9100 --service=searcher     | searcher
+            """)
+    void hasTheDefaultServiceOnlyOnTheLoopbackAndWithoutAnOffer(String options, @Nullable String type)
+            throws IOException {
+        ServiceOffer service = read(sources(credentials(), options.split(" ", -1)))
+                .member()
+                .gossip()
+                .getService();
+
+        assertThat(service == null ? null : service.type()).isEqualTo(type);
+    }
+
+    @Test
+    void aNodeKnowsTheNamesOfTheKeysThatOnlyTheProgramHas() {
+        assertThat(ProgramOptionTable.ALL_KEYS.all())
+                .filteredOn(key -> key.metadata().scopes().equals(Set.of(ConfigKeyMetadata.Scope.PROGRAM)))
+                .map(ConfigKey::name)
+                .containsExactlyInAnyOrderElementsOf(ProgramKeys.NAMES);
+    }
+
+    @Test
+    void saysWhoHasAVariableThatTheProgramLacks() {
+        assertThat(sources(Map.of("GOSSIP_BUS_PORT", "7290")).warnings(new Properties()))
+                .singleElement()
+                .asString()
+                .contains("GOSSIP_BUS_PORT", "only applications")
+                .doesNotContain("unknown");
     }
 
     private int peerPort(Map<String, String> variables, String... options) {

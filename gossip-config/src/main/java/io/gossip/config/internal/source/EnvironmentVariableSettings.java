@@ -7,6 +7,7 @@ import io.gossip.config.internal.text.NameSuggester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -67,7 +68,7 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
         return new EnvironmentVariableSettings(
                 settings,
                 unknown,
-                unknown.stream().map(name -> warning(name, known)).toList());
+                unknown.stream().map(name -> warning(name, known, keys)).toList());
     }
 
     /** Returns whether a variable that is not a key was set by Kubernetes or Docker. */
@@ -105,7 +106,11 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
                 new SettingOrigin(SettingOrigin.Kind.ENVIRONMENT, key.variable()));
     }
 
-    private static String warning(String name, Set<String> known) {
+    private static String warning(String name, Set<String> known, ConfigKeyCatalog keys) {
+        Optional<String> reason = keys.foreignReasonOfVariable(name);
+        if (reason.isPresent()) {
+            return "Ignoring environment variable " + name + ", because " + reason.get();
+        }
         return "Ignoring unknown environment variable " + name
                 + NameSuggester.ofSetting(name.substring(PREFIX.length()), withoutPrefix(known))
                         .map(nearest -> ", did you mean " + PREFIX + nearest + "?")
