@@ -2,13 +2,11 @@
 package io.gossip.examples;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.transport.ShutdownHook;
-import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -42,9 +40,9 @@ public final class EmbedInYourApplication extends VerticleBase {
             System.out.println("live: "
                     + change.liveNodes().stream().map(NodeIdentity::nodeId).toList());
         });
-        GossipVerticle member = new GossipVerticle(GossipOptions.ofProcess());
+        GossipVerticle member = new GossipVerticle();
         ServiceRegistry services = ServiceRegistry.create(vertx);
-        return vertx.deployVerticle(new GossipWebVerticle(GossipWebOptions.ofProcess()))
+        return vertx.deployVerticle(new GossipWebVerticle())
                 .compose(deployed -> vertx.deployVerticle(member))
                 .compose(deployed -> GossipService.create(vertx, "gossip").set("color", "red"))
                 .compose(written -> serve(member.node().self()))

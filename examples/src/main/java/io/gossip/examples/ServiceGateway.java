@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.examples;
 
-import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.transport.ShutdownHook;
@@ -51,7 +50,7 @@ public final class ServiceGateway extends VerticleBase {
         Vertx vertx = Vertx.vertx();
         ShutdownHook.install(vertx);
         try {
-            GossipVerticle member = new GossipVerticle(GossipOptions.ofProcess());
+            GossipVerticle member = new GossipVerticle();
             vertx.deployVerticle(member).await();
             String host = member.node().self().gossipAddress().host();
             int port = Integer.getInteger("port", 8080);

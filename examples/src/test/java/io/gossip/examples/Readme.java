@@ -2,12 +2,11 @@
 package io.gossip.examples;
 
 import io.gossip.cluster.GossipClusterManager;
-import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.transport.ShutdownHook;
-import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
 /** The blocks that start a process, which {@link ReadmeIT} runs. The argument is {@code manager} or {@code verticles}. */
@@ -25,10 +24,8 @@ final class Readme {
                         event -> System.out.println("live: " + event.body().liveNodes() + ", left: "
                                 + event.body().left() + ", dead: "
                                 + event.body().dead()));
-        vertx.executeBlocking(GossipWebOptions::ofProcess)
-                .compose(web -> vertx.deployVerticle(new GossipWebVerticle(web)))
-                .compose(id -> vertx.deployVerticle(new GossipVerticle(GossipOptions.ofProcess())))
-                .onSuccess(id -> ShutdownHook.install(vertx)) // from io.gossip.transport: leaves at SIGTERM
+        Future.all(vertx.deployVerticle(new GossipVerticle()), vertx.deployVerticle(new GossipWebVerticle()))
+                .onSuccess(both -> ShutdownHook.install(vertx)) // from io.gossip.transport: leaves at SIGTERM
                 .onFailure(failure -> {
                     failure.printStackTrace();
                     System.exit(1);

@@ -7,16 +7,13 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.internal.node.ClusteredVertxMarker;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -32,17 +29,6 @@ class GossipVerticleTest {
     @AfterEach
     void close() {
         cluster.close();
-    }
-
-    @Test
-    void leavesTheSettingsOfTheProcessToAClusterManager() {
-        assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
-                .isTrue();
-
-        ClusteredVertxMarker.mark(cluster.vertx, Optional::empty, () -> false);
-
-        assertThat(GossipVerticle.readsProcessSettings(cluster.vertx, new JsonObject()))
-                .isFalse();
     }
 
     @Test

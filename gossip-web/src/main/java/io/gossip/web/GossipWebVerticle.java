@@ -9,6 +9,7 @@ import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.web.internal.monitoring.TextMeterRegistry;
 import io.gossip.web.internal.openapi.WriteSchemaConstraints;
 import io.gossip.web.internal.security.HttpExposure;
 import io.gossip.web.internal.settings.OwnSettings;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * {@code /set_kv} and {@code /update_service}.
  *
  * <p>Deploy it with a {@link io.gossip.eventbus.GossipVerticle} that has the same address prefix, in either order.
- * While that verticle is not running, reads get status 503. When deployed by class name, this verticle reads
- * {@link GossipWebOptions} from the deployment configuration.
+ * While that verticle is not running, reads get status 503.
  *
  * <p>The verticle needs a port of its own, and {@linkplain GossipWebOptions#setHost tokens beyond the loopback}. To use the application's server instead, mount a {@link GossipRouter}.
  *
@@ -77,9 +77,13 @@ public class GossipWebVerticle extends VerticleBase {
     private volatile @Nullable WebApiRuntime api;
 
     /**
-     * Creates a verticle that reads its options from the deployment configuration. Unless it is given a
-     * {@link #meterRegistry}, it uses that of vertx-micrometer-metrics, if the Vert.x instance has one. It does not
-     * serve that registry at {@code /metrics}, because the application has not chosen to expose its meters there.
+     * Creates a verticle with the HTTP settings of this process, as with {@link GossipWebOptions#ofProcess()}. It reads them when it
+     * starts, on a worker thread. The fields of a deployment configuration override them. A configuration that is the
+     * {@linkplain GossipWebOptions#toJson complete JSON form} of some options stands for those options instead.
+     *
+     * <p>Unless the verticle is given a {@link #meterRegistry}, {@code /metrics} has the meters of the member, of its calls and of
+     * this verticle, and none of the application. The verticle's meters also go to the registry of vertx-micrometer-metrics, if the
+     * Vert.x instance has one.
      */
     public GossipWebVerticle() {
         givenOptions = null;
@@ -182,7 +186,13 @@ public class GossipWebVerticle extends VerticleBase {
      */
     @Override
     public Future<?> start() {
-        GossipWebOptions options = givenOptions != null ? givenOptions : new GossipWebOptions(config());
+        if (givenOptions != null) {
+            return startWith(givenOptions);
+        }
+        return DeploymentConfig.options(vertx, config()).compose(this::startWith);
+    }
+
+    private Future<?> startWith(GossipWebOptions options) {
         ExclusiveTcpPortClaim portClaim = ExclusiveTcpPortClaim.of(
                 vertx, options.address(), "the HTTP server of '" + options.getAddressPrefix() + "'");
         return readSettings(options)
@@ -252,9 +262,9 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> start(GossipWebOptions options) {
-        MeterRegistry measured = registry == null && (givenOptions == null || options.settings != null)
-                ? (MeterRegistry) VertxMeterRegistry.find(vertx)
-                : registry;
+        boolean choosesRegistry = registry == null && (givenOptions == null || options.settings != null);
+        MeterRegistry served = choosesRegistry ? builtInRegistry(options) : registry;
+        MeterRegistry ofVertx = choosesRegistry ? (MeterRegistry) VertxMeterRegistry.find(vertx) : null;
         GossipWebOptions effective = effective(options);
         enforced = effective.getSecurity();
         if (access == null && enforced.isTokenRequired() && enforced.getTokens().isEmpty()) {
@@ -268,7 +278,7 @@ public class GossipWebVerticle extends VerticleBase {
                 vertx,
                 effective,
                 this::actualPort,
-                new WebApiRuntime.Integration(constraints, measured, registry, reloader, afterLeave));
+                new WebApiRuntime.Integration(constraints, served, ofVertx, reloader, afterLeave));
         api = webApi;
         ProcessAccess files = access;
         if (files != null) {
@@ -285,6 +295,14 @@ public class GossipWebVerticle extends VerticleBase {
             webApi.constraints(constraints); // nodeOptions() may have been called during startup
             return track(webApi);
         });
+    }
+
+    private @Nullable MeterRegistry builtInRegistry(GossipWebOptions options) {
+        try {
+            return TextMeterRegistry.served(vertx, options.getAddressPrefix());
+        } catch (LinkageError withoutMicrometer) {
+            return null;
+        }
     }
 
     private Future<Void> track(WebApiRuntime webApi) {

@@ -21,6 +21,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.WebClient;
 import java.io.IOException;
@@ -69,6 +70,8 @@ class HttpExposureIT {
     enum Way {
         VERTICLE,
         DEPLOYMENT_CONFIG,
+        NO_OPTIONS,
+        PARTIAL_CONFIG,
         OF_PROCESS,
         SERVER,
         SERVER_AT_ITS_GOSSIP_ADDRESS,
@@ -131,6 +134,7 @@ class HttpExposureIT {
     void startsBeyondTheLoopbackWithTokensAndKeepsTheHealthChecksOpen(Way way, String host) {
         if (startsIfBindable(way, host, true)) {
             assertThat(status(host, "/api/v1/members", "")).isEqualTo(401);
+            assertThat(status(host, "/metrics", "")).isEqualTo(401);
             assertThat(status(host, "/api/v1/members", TOKEN)).isIn(200, 503);
             assertThat(status(host, "/health/live", "")).isIn(200, 503);
         }
@@ -227,6 +231,15 @@ class HttpExposureIT {
     }
 
     @Test
+    void aPartialConfigurationCannotDropASettingOfTheProcessBeyondTheLoopback() {
+        System.setProperty("gossip.health-needs-token", "true");
+        JsonObject config = JsonObject.of("security", JsonObject.of("healthNeedsToken", false));
+
+        assertThat(failure(withSettings("shop.example:" + port, true, config)))
+                .hasMessageContaining("drop gossip.health-needs-token");
+    }
+
+    @Test
     void anInvalidProtectionFailsTheStartBeyondTheLoopback() {
         System.setProperty("gossip.health-needs-token", "certainly");
 
@@ -261,6 +274,12 @@ class HttpExposureIT {
             case DEPLOYMENT_CONFIG ->
                 vertx.deployVerticle(
                         GossipWebVerticle.class.getName(), new DeploymentOptions().setConfig(web.toJson()));
+            case NO_OPTIONS -> withSettings(address, hasTokens, new JsonObject());
+            case PARTIAL_CONFIG ->
+                withSettings(
+                        "127.0.0.1:" + port,
+                        hasTokens,
+                        JsonObject.of("host", host, "security", JsonObject.of("tokenRequired", false)));
             case OF_PROCESS -> vertx.deployVerticle(new GossipWebVerticle(ofProcess(address, hasTokens)));
             case SERVER -> server("127.0.0.1:7280", web);
             case SERVER_AT_ITS_GOSSIP_ADDRESS -> server(address, new GossipWebOptions().setSecurity(web.getSecurity()));
@@ -280,6 +299,14 @@ class HttpExposureIT {
             variables.put("GOSSIP_READ_TOKEN_FILE", tokenFile);
         }
         return HttpSettings.read(new ProcessSettings(variables, Properties::new));
+    }
+
+    private Future<?> withSettings(String address, boolean hasTokens, JsonObject config) {
+        System.setProperty("gossip.listen-addr", address);
+        if (hasTokens) {
+            System.setProperty("gossip.read-token-file", tokenFile);
+        }
+        return vertx.deployVerticle(new GossipWebVerticle(), new DeploymentOptions().setConfig(config));
     }
 
     private Future<?> server(String gossipAddress, GossipWebOptions web) {

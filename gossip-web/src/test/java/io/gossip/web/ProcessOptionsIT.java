@@ -18,10 +18,12 @@ import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.startup.HttpKeys;
 import io.gossip.web.internal.option.WebOptionTable;
 import io.gossip.web.internal.settings.HttpOptionTable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
@@ -160,6 +162,17 @@ class ProcessOptionsIT {
     @Test
     void besideAManagerItUsesTheAdminTokens() throws IOException {
         deploy(clustered(), options());
+
+        assertThat(List.of(read(""), read(READER), put(READER), put(WRITER))).containsExactly(401, 200, 403, 201);
+    }
+
+    @Test
+    void aVerticleWithoutOptionsUsesTheAdminTokensToo() throws IOException {
+        Vertx clustered = clustered();
+        DeploymentOptions ownPort = new DeploymentOptions().setConfig(JsonObject.of("port", port));
+
+        result(clustered.deployVerticle(new GossipVerticle()));
+        result(clustered.deployVerticle(new GossipWebVerticle(), ownPort));
 
         assertThat(List.of(read(""), read(READER), put(READER), put(WRITER))).containsExactly(401, 200, 403, 201);
     }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.WebClient;
 import java.io.File;
 import java.net.MalformedURLException;
@@ -29,6 +32,11 @@ class WithoutMicrometerTest {
     @Test
     void everythingElseIsServed() throws Exception {
         assertThat(run(Program.class, "micrometer", "prometheus")).isEqualTo(List.of(200, 200, 404));
+    }
+
+    @Test
+    void theVerticlesWithoutOptionsServeEverythingElse() throws Exception {
+        assertThat(run(Verticles.class, "micrometer", "prometheus")).isEqualTo(List.of(200, 200, 404));
     }
 
     @Test
@@ -92,6 +100,29 @@ class WithoutMicrometerTest {
             Vertx vertx =
                     WebFixture.await(Vertx.builder().withClusterManager(manager).buildClustered());
             try {
+                return statuses(vertx, port);
+            } finally {
+                WebFixture.await(vertx.close());
+            }
+        }
+    }
+
+    /** Deploys the verticles by name in the restricted class loader. */
+    public static final class Verticles implements Supplier<List<Integer>> {
+        /** Creates the program; called by reflection. */
+        public Verticles() {}
+
+        @Override
+        public List<Integer> get() {
+            Vertx vertx = Vertx.vertx();
+            int port = FreePorts.next();
+            JsonObject member = JsonObject.of("node", JsonObject.of("listenAddress", "127.0.0.1:0"));
+            try {
+                WebFixture.await(vertx.deployVerticle(
+                        GossipWebVerticle.class.getName(),
+                        new DeploymentOptions().setConfig(JsonObject.of("port", port))));
+                WebFixture.await(vertx.deployVerticle(
+                        GossipVerticle.class.getName(), new DeploymentOptions().setConfig(member)));
                 return statuses(vertx, port);
             } finally {
                 WebFixture.await(vertx.close());

@@ -3,10 +3,8 @@ package io.gossip.examples.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.examples.Program;
-import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.Json;
@@ -61,9 +59,9 @@ class Jackson3IT {
         public static void main(String[] args) throws IOException {
             System.out.println(Json.encode(new Order(7)));
             Vertx vertx = Vertx.vertx();
-            GossipWebVerticle web = new GossipWebVerticle(GossipWebOptions.ofProcess());
+            GossipWebVerticle web = new GossipWebVerticle();
             vertx.deployVerticle(web).await();
-            vertx.deployVerticle(new GossipVerticle(GossipOptions.ofProcess())).await();
+            vertx.deployVerticle(new GossipVerticle()).await();
             JsonObject listing =
                     new JsonObject(Program.get("http://127.0.0.1:" + web.actualPort() + "/api/v1/members"));
             System.out.println("members: " + listing.getJsonArray("members").size());

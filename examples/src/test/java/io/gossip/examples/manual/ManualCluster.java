@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * others stop gracefully. A printed stack trace or a logged error fails the test.
  *
  * <p>{@code ofProcess()} reads the real system properties. Members therefore deploy one at a time, each with its settings there.
+ * A verticle without options reads the same settings from the variables of its simulated process.
  */
 public final class ManualCluster {
     /** The port of the application's own HTTP server. */
@@ -210,7 +212,10 @@ public final class ManualCluster {
 
     private void useSettingsOf(Host host) {
         settings.put("node-id", host.toString());
-        settings.forEach((key, value) -> System.setProperty("gossip." + key, value));
+        settings.forEach((key, value) -> {
+            System.setProperty("gossip." + key, value);
+            host.setVariable("GOSSIP_" + key.replace('-', '_').toUpperCase(Locale.ROOT), value);
+        });
     }
 
     /** {@return whether the promises are being asserted for the second time} */

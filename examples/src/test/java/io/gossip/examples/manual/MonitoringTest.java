@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.ClusterHealthCheck;
 import io.gossip.cluster.ClusterMetrics;
-import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.examples.manual.ManualCluster.Setup;
@@ -13,11 +12,9 @@ import io.gossip.web.GossipWebOptions;
 import io.gossip.web.GossipWebVerticle;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.client.HttpResponse;
@@ -100,7 +97,7 @@ class MonitoringTest {
     }
 
     private static Future<?> allMeters(Vertx vertx, MeterRegistry registry) {
-        return vertx.deployVerticle(new GossipVerticle(GossipOptions.ofProcess()).meterRegistry(registry));
+        return vertx.deployVerticle(new GossipVerticle().meterRegistry(registry));
     }
 
     private static Future<?> managerMeters(Vertx vertx, MeterRegistry registry) {
@@ -109,13 +106,10 @@ class MonitoringTest {
     }
 
     private static Future<?> byInstance(Vertx vertx) {
-        return vertx.deployVerticle(new GossipVerticle(GossipOptions.ofProcess()))
-                .compose(deployed -> vertx.deployVerticle(new GossipWebVerticle(GossipWebOptions.ofProcess())));
+        return Future.all(vertx.deployVerticle(new GossipVerticle()), vertx.deployVerticle(new GossipWebVerticle()));
     }
 
     private static Future<?> byName(Vertx vertx) {
-        return vertx.deployVerticle(
-                "io.gossip.eventbus.GossipVerticle",
-                new DeploymentOptions().setConfig(JsonObject.of("useManagerNode", true)));
+        return vertx.deployVerticle("io.gossip.eventbus.GossipVerticle");
     }
 }

@@ -69,6 +69,9 @@ class LauncherIT {
                             .contains(Integer.toString(port)));
             assertThat(Program.get("http://127.0.0.1:" + port + "/metrics"))
                     .contains("\ngossip_members", "\ngossip_http", "\nvertx_http_server");
+            assertThat(Program.get("http://127.0.0.1:" + apiPort + "/metrics"))
+                    .contains("\ngossip_members", "\ngossip_http")
+                    .doesNotContain("vertx_http_server");
 
             program.terminate();
 

@@ -2,9 +2,9 @@
 package io.gossip.examples.orders;
 
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.testkit.Waiting;
-import io.gossip.web.GossipWebOptions;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -34,8 +34,10 @@ class OrdersIT {
         member.getNode()
                 .setListenAddress("127.0.0.1:0")
                 .setClusterId(UUID.randomUUID().toString());
-        DeploymentOptions http = new DeploymentOptions().setConfig(JsonObject.of("host", "127.0.0.1", "port", -1));
-        vertx.deployVerticle(new MainVerticle(member, new GossipWebOptions().setPort(0)), http)
+        DeploymentOptions http =
+                new DeploymentOptions().setInstances(4).setConfig(JsonObject.of("host", "127.0.0.1", "port", -1));
+        vertx.deployVerticle(new GossipVerticle(member))
+                .compose(id -> vertx.deployVerticle(OrdersApi::new, http))
                 .onComplete(test.succeedingThenComplete());
     }
 

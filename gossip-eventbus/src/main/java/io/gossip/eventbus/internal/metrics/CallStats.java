@@ -11,12 +11,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The figures of the calls by name at one address prefix, for each service that has an open client. Clients can exist before their
  * member, and without Micrometer, so they count here, and {@link CallMeters} only reads.
  *
- * <p><b>Threads:</b> thread-safe.
+ * <p>The admin server has a prefix of its own. The other prefixes on its node {@linkplain #reportTo report} to it.
+ *
+ * <p><b>Threads:</b> thread-safe. The lock of a reporting instance is taken before that of the total.
  */
 public final class CallStats {
     /** The present state of one client. It is read on any thread. */
@@ -40,6 +43,7 @@ public final class CallStats {
         private final LongAdder[] calls = Stream.generate(LongAdder::new)
                 .limit(CallOutcome.values().length)
                 .toArray(LongAdder[]::new);
+        private volatile @Nullable Service total;
 
         private Service() {}
 
@@ -50,6 +54,10 @@ public final class CallStats {
 
         public void count(CallOutcome outcome) {
             counter(outcome).increment();
+            Service sum = total;
+            if (sum != null) {
+                sum.count(outcome);
+            }
         }
 
         long calls(CallOutcome outcome) {
@@ -70,6 +78,7 @@ public final class CallStats {
 
     private final Map<String, Service> services = new LinkedHashMap<>();
     private final List<Listener> listeners = new ArrayList<>();
+    private @Nullable CallStats total;
 
     private CallStats() {}
 
@@ -87,11 +96,35 @@ public final class CallStats {
             }
         }
         service.clients.add(client);
+        if (total != null) {
+            service.total = total.add(name, client);
+        }
         return service;
+    }
+
+    /** Also counts the present and later clients in another instance, from now on. */
+    public synchronized void reportTo(CallStats sum) {
+        total = sum;
+        services.forEach((name, service) -> service.clients.forEach(client -> service.total = sum.add(name, client)));
+    }
+
+    /** Undoes {@link #reportTo}. */
+    public synchronized void stopReporting() {
+        CallStats sum = total;
+        if (sum != null) {
+            total = null;
+            services.forEach((name, service) -> {
+                service.total = null;
+                service.clients.forEach(client -> sum.remove(name, client));
+            });
+        }
     }
 
     /** Removes a client, unless that has been done. The service ends with its last one. */
     public synchronized void remove(String name, Client client) {
+        if (total != null) {
+            total.remove(name, client);
+        }
         Service service = services.get(name);
         if (service != null && service.clients.remove(client) && service.clients.isEmpty()) {
             services.remove(name);

@@ -51,6 +51,7 @@ public final class HttpMeters implements Shareable {
     private final List<IntSupplier> streams = new CopyOnWriteArrayList<>(); // one for each verticle
     private final Map<Kind, LongAdder> requests = new HashMap<>();
     private final List<Meter> meters = new ArrayList<>();
+    private volatile boolean isImplicit = true; // until a verticle was passed the registry
     private @Nullable MeterClaim claim;
     private @Nullable String clusterId; // set while the meters are registered
 
@@ -68,12 +69,20 @@ public final class HttpMeters implements Shareable {
         registry = owner.registry();
     }
 
-    /** Returns the meters of a member, which include the caller's open streams until it calls {@link #release}. */
-    public static HttpMeters acquire(Vertx vertx, MeterRegistry registry, String addressPrefix, IntSupplier open) {
+    /**
+     * Returns the meters of a member, which include the caller's open streams until it calls {@link #release}.
+     *
+     * @param isImplicit whether the application has not passed the registry
+     */
+    public static HttpMeters acquire(
+            Vertx vertx, MeterRegistry registry, String addressPrefix, boolean isImplicit, IntSupplier open) {
         LocalMap<Owner, HttpMeters> instances = vertx.sharedData().getLocalMap(INSTANCES);
         return instances.compute(new Owner(registry, addressPrefix), (owner, existing) -> {
             HttpMeters shared = existing != null ? existing : new HttpMeters(instances, owner);
             shared.streams.add(open);
+            if (!isImplicit) {
+                shared.isImplicit = false;
+            }
             return shared;
         });
     }
@@ -103,14 +112,14 @@ public final class HttpMeters implements Shareable {
         count.increment();
     }
 
-    /** Registers the meters. {@code isImplicit} is true if the application has not passed the registry. */
-    public void register(String cluster, boolean isImplicit) {
+    /** Registers the meters. */
+    public void register(String cluster) {
         synchronized (MeterClaim.LOCK) {
-            claimAndRegister(cluster, isImplicit);
+            claimAndRegister(cluster);
         }
     }
 
-    private synchronized void claimAndRegister(String cluster, boolean isImplicit) {
+    private synchronized void claimAndRegister(String cluster) {
         if (cluster.equals(clusterId) || streams.isEmpty()) {
             return;
         }

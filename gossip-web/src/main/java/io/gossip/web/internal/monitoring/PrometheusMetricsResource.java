@@ -39,8 +39,9 @@ public final class PrometheusMetricsResource {
         Supplier<String> scrape = text.orElseThrow(() -> new HttpProblemException(
                 404,
                 "metrics are disabled: this node was started without a Prometheus registry;"
-                        + " pass a PrometheusMeterRegistry to GossipServer.start, or to meterRegistry of both"
-                        + " GossipVerticle and GossipWebVerticle"));
+                        + " with micrometer-core on the class path, deploy new GossipWebVerticle() or start from"
+                        + " GossipWebOptions.ofProcess(). Or pass a PrometheusMeterRegistry to GossipServer.start, or to"
+                        + " meterRegistry of both GossipVerticle and GossipWebVerticle"));
         shared(scrape)
                 .onComplete(
                         body -> context.response()

@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.monitoring;
 
+import io.gossip.eventbus.internal.lifecycle.ServedRegistry;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -22,6 +25,11 @@ import java.util.stream.Collectors;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class TextMeterRegistry extends SimpleMeterRegistry {
+    /** {@return the registry that the web verticles with an address prefix share, and into which their member puts its meters} */
+    public static MeterRegistry served(Vertx vertx, String addressPrefix) {
+        return (MeterRegistry) ServedRegistry.of(vertx, addressPrefix).open(TextMeterRegistry::new);
+    }
+
     /** {@return the current values of all meters} */
     public String scrape() {
         Map<String, StringBuilder> families = new TreeMap<>();

@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.explorer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.junit.internal.simulation.Host;
+import io.gossip.junit.internal.simulation.Member;
+import io.gossip.junit.internal.simulation.Simulation;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.web.GossipWebVerticle;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The two verticles without options are all that an application needs. */
+@Tag("slow")
+class PlainVerticlesTest {
+    private static final int WEB = 9_000;
+    private static final int ADMIN = 7_380;
+    private static final String FAILED_CALLS =
+            "(?s).*gossip_client_calls_total\\{[^}]*\"unsent\",service=\"%s\"} %d.0\n.*";
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void theyReadTheSettingsAndServeTheMetersOfTheMemberAndItsCalls(boolean hasManager, boolean isWebFirst) {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, hasManager);
+            GossipVerticle member = new GossipVerticle();
+            app.deploy(isWebFirst ? new GossipWebVerticle() : member);
+            app.deploy(isWebFirst ? member : new GossipWebVerticle());
+            HttpClient orders = app.client("orders");
+
+            app.fail(orders);
+
+            assertThat(member.node().self().nodeId()).isEqualTo("shop");
+            assertThat(member.options().getReadyTimeoutMillis()).isEqualTo(7_000);
+            if (hasManager) {
+                assertThat(member.node()).isSameAs(app.process().node());
+            }
+            for (int port : hasManager ? List.of(WEB, ADMIN) : List.of(WEB)) {
+                assertThat(app.get(port, "/metrics"))
+                        .contains("gossip_members{", "gossip_http_streams{")
+                        .matches(FAILED_CALLS.formatted("orders", 1));
+            }
+        });
+    }
+
+    @Test
+    void theMetersFollowARedeployedMember() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, true);
+            app.deploy(new GossipWebVerticle());
+            String first = app.deploy(new GossipVerticle());
+            HttpClient orders = app.client("orders");
+
+            simulation.await(app.process().call(vertx -> vertx.undeploy(first)));
+            assertThat(app.get(WEB, "/metrics")).doesNotContain("gossip_members{", "gossip_client");
+            assertThat(app.get(ADMIN, "/metrics")).contains("gossip_members{").doesNotContain("gossip_client");
+
+            app.deploy(new GossipVerticle());
+            app.fail(orders);
+            assertThat(app.get(WEB, "/metrics")).matches(FAILED_CALLS.formatted("orders", 1));
+            assertThat(app.get(ADMIN, "/metrics")).matches(FAILED_CALLS.formatted("orders", 1));
+        });
+    }
+
+    @Test
+    void theAdminServerSumsTheCallsOfItsOwnMemberOnly() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, true);
+            app.deploy(new GossipVerticle());
+            app.deploy(new GossipVerticle(), JsonObject.of("addressPrefix", "shared"));
+            JsonObject node = JsonObject.of("clusterId", "other", "listenAddress", "127.0.0.1:0");
+            app.deploy(new GossipVerticle(), JsonObject.of("addressPrefix", "separate", "node", node));
+            List<HttpClient> clients = List.of(
+                    app.client("gossip", "orders"), app.client("shared", "orders"), app.client("separate", "orders"));
+
+            clients.forEach(app::fail);
+
+            assertThat(app.get(ADMIN, "/metrics")).matches(FAILED_CALLS.formatted("orders", 2));
+        });
+    }
+
+    @Test
+    void aPartialConfigurationOverridesOnlyItsOwnFields() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, false);
+            GossipVerticle member = new GossipVerticle();
+            GossipWebVerticle web = new GossipWebVerticle();
+
+            app.deploy(member, JsonObject.of("readyTimeoutMillis", 1));
+            app.deploy(web, JsonObject.of("port", null, "security", JsonObject.of("maxConnections", 9)));
+
+            assertThat(member.node().self().nodeId()).isEqualTo("shop");
+            assertThat(member.options().getReadyTimeoutMillis()).isOne();
+            assertThat(web.actualPort()).isEqualTo(WEB);
+            assertThat(web.options().getSecurity().getMaxConnections()).isEqualTo(9);
+            assertThat(web.options().getSecurity().getAllowedHosts()).containsExactly("shop.example");
+        });
+    }
+
+    @Test
+    void aSecondMemberDoesNotTakeTheSettingsOfTheClusterManager() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, true);
+            GossipVerticle second = new GossipVerticle();
+
+            app.deploy(second, JsonObject.of("useManagerNode", false));
+
+            assertThat(second.node().self().nodeId()).isNotEqualTo("shop");
+        });
+    }
+
+    @Test
+    void theMemberListHasTheNamesOfTheOffers() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, false);
+            app.deploy(new GossipVerticle(), JsonObject.of("service", JsonObject.of("type", "storage", "shard", 1)));
+            app.deploy(new GossipWebVerticle());
+            assertThat(app.offers("")).containsExactly(JsonArray.of("storage"));
+
+            simulation.await(app.process().call(vertx -> {
+                ServiceRegistry services = ServiceRegistry.create(vertx);
+                return Future.all(services.offer("tea", 1), services.offer("fx", 2), services.offer("fx", 3));
+            }));
+            simulation.sleep(Duration.ofSeconds(1));
+
+            assertThat(app.offers("?service=fx&on=data")).containsExactly(JsonArray.of("fx", "storage", "tea"));
+            assertThat(app.offers("?service=storage")).hasSize(1);
+            assertThat(app.offers("?service=coffee")).isEmpty();
+        });
+    }
+
+    private record App(Simulation simulation, Member process, HttpClient http) {
+        static App start(Simulation simulation, boolean hasManager) {
+            Host host = simulation
+                    .addHost("shop")
+                    .setVariable("GOSSIP_NODE_ID", "shop")
+                    .setVariable("GOSSIP_READY_TIMEOUT", "7s")
+                    .setVariable("GOSSIP_ALLOWED_HOST", "shop.example")
+                    .setVariable("GOSSIP_LISTEN_ADDR", "127.0.0.1:" + WEB);
+            Member process = hasManager
+                    ? host.start(new GossipNodeOptions()
+                            .setNodeId("shop")
+                            .setListenAddress(host.gossipAddress())
+                            .setAdminAddress("127.0.0.1:" + ADMIN))
+                    : host.startVertx();
+            simulation.await(process.ready());
+            HttpClient http = simulation.await(process.call(vertx -> Future.succeededFuture(vertx.createHttpClient())));
+            return new App(simulation, process, http);
+        }
+
+        String deploy(Deployable verticle) {
+            return deploy(verticle, new JsonObject());
+        }
+
+        String deploy(Deployable verticle, JsonObject config) {
+            return simulation.await(
+                    process.call(vertx -> vertx.deployVerticle(verticle, new DeploymentOptions().setConfig(config))));
+        }
+
+        HttpClient client(String service) {
+            return client("gossip", service);
+        }
+
+        HttpClient client(String prefix, String service) {
+            return simulation.await(process.call(vertx ->
+                    Future.succeededFuture(ServiceRegistry.create(vertx, prefix).balancedClient(service))));
+        }
+
+        /** Calls a service that has no provider. */
+        void fail(HttpClient service) {
+            RequestOptions request = new RequestOptions().setURI("/").setTimeout(200);
+            simulation.await(process.call(vertx -> service.request(request).otherwiseEmpty()));
+            simulation.sleep(Duration.ofSeconds(1));
+        }
+
+        String get(int port, String uri) {
+            return simulation
+                    .await(process.call(vertx -> http.request(HttpMethod.GET, port, "127.0.0.1", uri)
+                            .compose(request -> request.send().compose(HttpClientResponse::body))))
+                    .toString();
+        }
+
+        List<JsonArray> offers(String query) {
+            return new JsonObject(get(WEB, "/api/v1/members" + query))
+                    .getJsonArray("members").stream()
+                            .map(member -> ((JsonObject) member).getJsonArray("offers"))
+                            .toList();
+        }
+    }
+}
