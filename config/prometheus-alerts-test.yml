@@ -227,6 +227,40 @@ tests:
       - expr: *firing
         eval_time: 1h
         exp_samples: []
+  - name: GossipCallsFailing fires
+    interval: 1m
+    input_series:
+      - {series: 'gossip_client_calls_total{instance="a",service="sick",outcome="success"}', values: 0+90x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="sick",outcome="server_error"}', values: 0+10x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="slow",outcome="success"}', values: 0+90x60}
+      - {series: 'gossip_client_calls_total{instance="b",service="slow",outcome="unanswered"}', values: 0+10x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="absent",outcome="unsent"}', values: 0+1x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="target",exported_service="orders",outcome="server_error"}', values: 0+10x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="target",exported_service="users",outcome="success"}', values: 0+1000x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: [{labels: '{alertname="GossipCallsFailing"}', value: 4}]
+      - expr: count by (service) (ALERTS{alertstate="firing"})
+        eval_time: 1h
+        exp_samples:
+          - {labels: '{service="absent"}', value: 1}
+          - {labels: '{service="orders"}', value: 1}
+          - {labels: '{service="sick"}', value: 1}
+          - {labels: '{service="slow"}', value: 1}
+  - name: GossipCallsFailing stays quiet
+    interval: 1m
+    input_series:
+      - {series: 'gossip_client_calls_total{instance="a",service="rare",outcome="success"}', values: 0+99x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="rare",outcome="server_error"}', values: 0+1x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="misused",outcome="client_error"}', values: 0+50x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="misused",outcome="cancelled"}', values: 0+50x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="idle",outcome="unsent"}', values: 7x60}
+      - {series: 'gossip_client_calls_total{instance="a",service="once",outcome="unanswered"}', values: 0x55 1x4}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1h
+        exp_samples: []
   - name: GossipClusterManagerDown fires
     interval: 1m
     input_series:

@@ -78,6 +78,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The service {{ $labels.service }} of {{ $labels.cluster }} had no provider for two of the last five minutes. Run gossip services {{ $labels.service }} for the reasons."
+      - alert: GossipCallsFailing
+        expr: >-
+          sum by (namespace, job, cluster, service) (label_replace(rate(gossip_client_calls_total{outcome=~"server_error|unanswered|unsent"}[5m]), "service", "$1", "exported_service", "(.+)"))
+          / sum by (namespace, job, cluster, service) (label_replace(rate(gossip_client_calls_total[5m]), "service", "$1", "exported_service", "(.+)")) > 0.05
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "More than 5 % of the calls to the service {{ $labels.service }} of {{ $labels.cluster }} fail. Run gossip services {{ $labels.service }}, and read the logs of the callers."
       - alert: GossipClusterManagerDown
         expr: gossip_manager_up == 0
         for: 2m
