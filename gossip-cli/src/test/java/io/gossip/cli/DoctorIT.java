@@ -151,7 +151,7 @@ final class DoctorIT {
             assertThat(killed.handle().isAlive()).isTrue();
         }
 
-        LocalNode.await("it is dead", () -> doctor(one).out().contains("note: two has been dead since 2"));
+        LocalNode.await("it is dead", () -> doctor(one).out().contains("note: two is dead, known since 2"));
     }
 
     @Test

@@ -328,12 +328,12 @@ final class DiagnosticCheckRunnerTest {
         members.add(member("three", "10.0.0.3:7000", "dead"));
         assertFinds(
                 Finding.Level.NOTE,
-                "three has been dead since 2026-11-21T12:00:07Z",
+                "three is dead, known since 2026-11-21T12:00:07Z",
                 "gossip remove three --url http://one");
         for (int i = 0; i < 6; i++) {
             members.add(member("more-" + i, "10.0.1." + i + ":7000", "dead"));
         }
-        assertFinds(Finding.Level.NOTE, " and 4 more are dead, the latest since 2026", "restart the members");
+        assertFinds(Finding.Level.NOTE, " and 4 more are dead, the latest known since 2026", "restart the members");
     }
 
     @Test

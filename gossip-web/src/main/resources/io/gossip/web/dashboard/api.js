@@ -42,7 +42,11 @@ export const token = {
  */
 export async function send(path, init = {}) {
   const headers = new Headers(init.headers);
-  if (token.get()) headers.set('Authorization', `Bearer ${token.get()}`);
+  try {
+    if (token.get()) headers.set('Authorization', `Bearer ${token.get()}`);
+  } catch {
+    throw new ApiError(401, 'the token is not valid, because it contains a character such as a curly quote or an invisible space');
+  }
   let response;
   try {
     response = await fetch(new URL(path, BASE), { cache: 'no-store', credentials: 'same-origin', ...init, headers });
@@ -64,8 +68,9 @@ async function detailOf(response) {
   }
 }
 
-async function json(path, init) {
+async function json(path, init, onHeaders) {
   const response = await send(path, { signal: AbortSignal.timeout(TIMEOUT_MILLIS), ...init });
+  onHeaders?.();
   try {
     return parseJson(await response.text());
   } catch {
@@ -78,7 +83,9 @@ export const api = {
   node: () => json('node'),
   members: () => json('members?state=all'),
   offers: () => json('offers'),
-  vitals: () => json('vitals'),
+  /** @param {() => void} onHeaders called when the response begins, which can be long before its end on a slow link */
+  vitals: (onHeaders) => json('vitals', {}, onHeaders),
+  metrics: async () => (await send('../../metrics', { signal: AbortSignal.timeout(TIMEOUT_MILLIS) })).text(),
   /** The Raft group, as this member sees it. */
   group: () => json('group'),
   /** The size of the consistent data, and the progress of the voters. */
@@ -98,10 +105,11 @@ export const api = {
     if (after !== undefined) query.set('after', after);
     return json(`keys?${query}`, { signal });
   },
-  setKey: (key, value, ttl) =>
+  /** Sets a key. With an entity tag, it fails with 412 unless the entry still has that tag. */
+  setKey: (key, value, ttl, tag) =>
     json(`keys?${new URLSearchParams({ key, ttl: String(ttl) })}`, {
       method: 'PUT',
-      headers: { 'Content-Type': 'text/plain; charset=utf-8' },
+      headers: { 'Content-Type': 'text/plain; charset=utf-8', ...(tag && { 'If-Match': tag }) },
       body: value,
     }),
   deleteKey: (key) => json(`keys?${new URLSearchParams({ key })}`, { method: 'DELETE' }),

@@ -3,12 +3,13 @@
 
 import { groups } from './groups.js';
 import { History } from './history.js';
+import { nameOf } from './names.js';
 import { changesOf, servicesOf } from './service-model.js';
 
 /** @typedef {{node_id: string, generation_id: number|bigint, gossip_advertise_addr: string}} Identity */
 /**
  * @typedef {{service: string, shard?: number, id: Identity, address: string|null, state: string, reason: string, provider: boolean,
- *     fault: boolean, tls: boolean, metadata: Object<string, string>}} Offer
+ *     fault: boolean, bus?: boolean, tls: boolean, metadata: Object<string, string>}} Offer
  */
 
 /** @param {Identity} id @returns {string} a unique key, because a node id cannot contain a line break */
@@ -27,7 +28,7 @@ export function repeatedNames(members) {
   return repeated;
 }
 
-/** @param {Member} one @param {Member} other two generations of one node id */
+/** @param {Member} one @param {Member} other two members with one node id or name */
 function isPreferred(one, other) {
   const live = one.state === 'live';
   return live === (other.state === 'live') ? one.id.generation_id >= other.id.generation_id : live;
@@ -186,9 +187,23 @@ export class ClusterModel {
 
   /** @param {string} nodeId @returns {Member|null} the live generation, or else the highest */
   byNodeId(nodeId) {
+    return this.#preferred((id) => id.node_id === nodeId);
+  }
+
+  /** @param {string} name a node id, or a name as the page shows it @returns {Member|null} */
+  byName(name) {
+    return this.byNodeId(name) ?? this.#preferred((id) => nameOf(id.node_id) === name);
+  }
+
+  /** @param {string} name as for {@link byName} @returns {string} the name itself if it is unknown, so that the node reports that */
+  nodeIdOf(name) {
+    return this.byName(name)?.id.node_id ?? name;
+  }
+
+  #preferred(matches) {
     let found = null;
     for (const member of this.members.values()) {
-      if (member.id.node_id === nodeId && (!found || isPreferred(member, found))) found = member;
+      if (matches(member.id) && (!found || isPreferred(member, found))) found = member;
     }
     return found;
   }

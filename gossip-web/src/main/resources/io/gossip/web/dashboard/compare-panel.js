@@ -3,16 +3,21 @@
 
 import { api } from './api.js';
 import { repeatedNames } from './cluster-model.js';
+import { setValue, valueCell } from './dialogs.js';
 import { byId, el, setAttribute, setName, setText } from './dom.js';
 import { count, plural } from './format.js';
+import { nameOf } from './names.js';
 import { VirtualTable } from './virtual-table.js';
 
 export class ComparePanel {
+  #model;
   #table;
   #other = '';
   #latest = 0;
 
-  constructor() {
+  /** @param {import('./cluster-model.js').ClusterModel} model */
+  constructor(model) {
+    this.#model = model;
     this.#table = new VirtualTable(byId('compare-view'), {
       key: (difference) => difference.name,
       create: () => this.#createRow(),
@@ -20,9 +25,15 @@ export class ComparePanel {
     });
     byId('compare-form').addEventListener('submit', (event) => {
       event.preventDefault();
-      this.#compare(byId('compare-member').value);
+      this.#compare(model.nodeIdOf(byId('compare-member').value));
     });
     byId('compare-back').addEventListener('click', () => this.#compare(this.#other));
+  }
+
+  /** Puts a member into the form, if this one can compare itself with it. @param {string} nodeId */
+  choose(nodeId) {
+    const member = this.#model.byNodeId(nodeId);
+    if (member?.state === 'live' && !this.#model.isSelf(member.id)) byId('compare-member').value = nameOf(nodeId);
   }
 
   /** @param {string} other node id @param {string} [member] the member whose keys to compare; by default, the member lists */
@@ -64,7 +75,7 @@ export class ComparePanel {
 
   #createRow() {
     const choose = el('button', { type: 'button', class: 'link', onclick: () => this.#compare(this.#other, choose.value) });
-    return el('tr', {}, el('td', { class: 'c-what' }, choose, el('span', { class: 'mono' })), el('td', { class: 'c-side' }), el('td', { class: 'c-side' }));
+    return el('tr', {}, el('td', { class: 'c-what' }, choose, el('span', { class: 'mono' })), valueCell('c-side'), valueCell('c-side'));
   }
 
   #updateRow(row, { text, here, there, nodeId }) {
@@ -76,9 +87,8 @@ export class ComparePanel {
     setName(plain, nodeId === undefined ? text : '');
     setAttribute(what, 'title', nodeId === undefined ? text : `Compare the keys of ${nodeId}`);
     for (const [cell, side] of [[local, here], [remote, there]]) {
-      setText(cell, side ?? 'unknown');
+      setValue(cell, text, side ?? 'unknown');
       setAttribute(cell, 'class', side === null ? 'c-side muted' : 'c-side');
-      setAttribute(cell, 'title', side);
     }
   }
 }

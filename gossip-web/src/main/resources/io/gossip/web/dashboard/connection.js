@@ -33,13 +33,25 @@ export class Connection {
     this.#show('live', 'Connected', '');
   }
 
+  /** Reports a request that is still open, because a frozen node keeps its connections. @param {Date} sent */
+  silent(sent) {
+    if (document.body.dataset.state !== 'live') return;
+    this.#since = sent;
+    this.#show('silent', 'No response', `The node has not responded since ${clock(sent)}. The data shown may be out of date.`);
+  }
+
+  /** Ends a silence. */
+  responded() {
+    if (document.body.dataset.state === 'silent') this.live();
+  }
+
   /** @param {import('./api.js').ApiError} failure */
   lost(failure) {
     this.#since ??= new Date();
     if (failure.status === 401 || failure.status === 403) {
       const remedy = has('TOKENS') ? ' Click Token to enter a bearer token.' : ' Reload the page to log in.';
       const hint = failure.status === 401 ? remedy : ''; // a 403 names its own remedy
-      this.#show('lost', 'Access denied', `The node denied access: ${failure.message}.${hint}`);
+      this.#show('lost', 'Access denied', `Access is denied: ${failure.message}.${hint}`);
       return;
     }
     const why = failure.status ? `${failure.message} (${failure.status})` : failure.message;

@@ -5,6 +5,7 @@ import { byId, el, throttle, setAttribute, setName, setText } from './dom.js';
 import { count, moment, plural, shorten, toneOf } from './format.js';
 import { RESERVED } from './key-list.js';
 import { nameOf } from './names.js';
+import { placeOf } from './service-model.js';
 import { VirtualTable } from './virtual-table.js';
 
 const MAX_ENTRIES = 1_000;
@@ -72,8 +73,9 @@ export class EventLog {
       this.#add('services', time, plural(changes.length, 'offer'), ' changed', [...new Set(changes.map((offer) => offer.service))].join(', '));
       return;
     }
-    for (const { service, state, reason, address, id } of changes) {
-      const detail = [address, nameOf(id.node_id), reason].filter(Boolean).join(' · ');
+    for (const offer of changes) {
+      const { service, state, reason, id } = offer;
+      const detail = [placeOf(offer), nameOf(id.node_id), reason].filter(Boolean).join(' · ');
       this.#add('services', time, '', `${service}: offer ${OFFER_ACTIONS[state] ?? `is ${state}`}`, detail, toneOf(state));
     }
   }

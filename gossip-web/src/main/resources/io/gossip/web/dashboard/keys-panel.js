@@ -3,6 +3,7 @@
 
 import { ApiError, api } from './api.js';
 import { keyOf } from './cluster-model.js';
+import { setValue, valueCell } from './dialogs.js';
 import { debounce, throttle, byId, el, enter, setAttribute, setName, setText } from './dom.js';
 import { count, plural } from './format.js';
 import { KeyEditor } from './key-editor.js';
@@ -16,6 +17,7 @@ export class KeysPanel {
   #model;
   #table;
   #editor;
+  #chosen = ''; // a node id, or a name as the page shows it
   #nodeId = '';
   #identityKey = ''; // the identity of the generation whose keys are listed
   #list = new KeyList('', false);
@@ -50,7 +52,7 @@ export class KeysPanel {
     byId('key-member').addEventListener('change', () => {
       const field = byId('key-member');
       field.scrollLeft = field.scrollWidth; // generated names differ at the end
-      this.#nodeId = field.value || field.defaultValue;
+      this.#chosen = field.value || field.defaultValue;
       this.load();
     });
   }
@@ -80,7 +82,7 @@ export class KeysPanel {
     if (previous === self) return;
     field.defaultValue = self;
     setText(byId('key-form-title'), `Set a key of ${self}`);
-    if (this.#nodeId === previous) this.choose(self);
+    if (this.#chosen === previous) this.choose(self);
   }
 
   /** Shows a newly set key, and changes the member or prefix if necessary. */
@@ -103,7 +105,8 @@ export class KeysPanel {
 
   /** Loads the first page. */
   load() {
-    if (!this.#nodeId) return;
+    if (!this.#chosen) return;
+    this.#nodeId = this.#model.nodeIdOf(this.#chosen);
     this.#request.abort();
     this.#request = new AbortController();
     this.#loading = false;
@@ -115,7 +118,7 @@ export class KeysPanel {
   }
 
   #selectedIdentityKey() {
-    return this.#model.byNodeId(this.#nodeId)?.key ?? '';
+    return this.#model.byName(this.#chosen)?.key ?? '';
   }
 
   /** Reloads when the node id refers to another generation, and collapses the panel while it is unused. */
@@ -174,9 +177,9 @@ export class KeysPanel {
   }
 
   #createRow() {
-    const row = el('tr', {}, el('td', { class: 'c-key' }), el('td', { class: 'c-value' }), el('td', { class: 'c-number' }));
-    const edit = el('button', { type: 'button', class: 'quiet', onclick: () => this.#editor.edit(row.entry) }, 'Edit');
-    const remove = el('button', { type: 'button', class: 'quiet', onclick: () => this.#remove(row.entry.key, remove) }, 'Delete');
+    const row = el('tr', {}, el('td', { class: 'c-key' }), valueCell('c-value'), el('td', { class: 'c-number' }));
+    const edit = el('button', { type: 'button', class: 'quiet', onclick: () => this.#editor.edit(row.entry, row.generation) }, 'Edit');
+    const remove = el('button', { type: 'button', class: 'quiet', onclick: () => this.#remove(row.entry.key) }, 'Delete');
     row.append(el('td', { class: 'c-status muted' }), el('td', { class: 'c-acts' }, edit, ' ', remove));
     return row;
   }
@@ -184,37 +187,21 @@ export class KeysPanel {
   #updateRow(row, entry) {
     const [key, value, version, status, acts] = row.cells;
     row.entry = entry;
+    row.generation = this.#model.self?.generation_id;
     setName(key, entry.key);
     setAttribute(key, 'title', entry.key);
-    setText(value, entry.value);
-    setAttribute(value, 'title', entry.value.slice(0, 2000));
+    setValue(value, entry.key, entry.value);
     setText(version, count(entry.version));
     setText(status, entry.status === 'DeleteAfterTtl' ? 'expires' : entry.status);
     const own = this.#isOwn() && !entry.key.startsWith('gossip:');
     const [edit, remove] = acts.children;
     edit.hidden = remove.hidden = !own;
     setAttribute(edit, 'aria-label', `Edit ${entry.key}`);
-    if (remove.textContent === 'Delete') setAttribute(remove, 'aria-label', `Delete ${entry.key}`);
+    setAttribute(remove, 'aria-label', `Delete ${entry.key}`);
     setAttribute(row, 'class', entry.fresh ? 'fresh' : '');
   }
 
-  /** Deletes on the second click, so that an accidental click does no harm. */
-  async #remove(key, button) {
-    if (button.dataset.sure !== key) {
-      button.dataset.sure = key;
-      button.textContent = 'Sure?';
-      setAttribute(button, 'aria-label', `Really delete ${key}?`);
-      setTimeout(() => this.#resetDeleteButton(button), 4_000);
-      return;
-    }
-    this.#resetDeleteButton(button);
+  async #remove(key) {
     if (await this.#editor.remove(key)) byId('key-view').focus();
-  }
-
-  #resetDeleteButton(button) {
-    delete button.dataset.sure;
-    button.textContent = 'Delete';
-    const { entry } = button.closest('tr') ?? {};
-    if (entry) setAttribute(button, 'aria-label', `Delete ${entry.key}`);
   }
 }

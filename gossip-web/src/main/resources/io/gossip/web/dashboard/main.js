@@ -7,13 +7,14 @@
  */
 
 import { Agreement } from './agreement.js';
-import { ApiError, api, has } from './api.js';
+import { ApiError, api, has, token } from './api.js';
 import { BusPanel } from './bus-panel.js';
 import { ClusterModel } from './cluster-model.js';
 import { ComparePanel } from './compare-panel.js';
 import { Connection } from './connection.js';
 import { ConsistentPanel } from './consistent-panel.js';
 import { byId, el, throttle, setText } from './dom.js';
+import { showText } from './dialogs.js';
 import { EventLog } from './event-log.js';
 import { followEvents } from './event-stream.js';
 import { parseJson } from './json.js';
@@ -21,7 +22,7 @@ import { KeysPanel } from './keys-panel.js';
 import { MapsPanel } from './maps-panel.js';
 import { ProblemList } from './problem-list.js';
 import { MembersPanel } from './members-panel.js';
-import { learnNames } from './names.js';
+import { learnNames, nameOf } from './names.js';
 import { OverviewPanel } from './overview-panel.js';
 import { ServicesPanel } from './services-panel.js';
 import { SingletonsPanel } from './singletons-panel.js';
@@ -32,6 +33,7 @@ const RELOAD_MILLIS = 1_000;
 const LARGE_RELOAD_MILLIS = 5_000; // for large clusters
 const VITALS_MILLIS = 1_000;
 const LARGE_VITALS_MILLIS = 2_000; // for large clusters
+const SILENCE_MILLIS = 3_000;
 const LARGE_CLUSTER = 300;
 const MAX_SUGGESTIONS = 1_000;
 const PAST_EVENTS = 500;
@@ -40,9 +42,11 @@ const model = new ClusterModel();
 const agreement = new Agreement(model);
 const overview = new OverviewPanel(model, agreement);
 const keys = new KeysPanel(model);
+const compare = new ComparePanel(model);
 const members = new MembersPanel(model, (nodeId) => {
   keys.open();
   keys.choose(nodeId);
+  compare.choose(nodeId);
   byId('keys').scrollIntoView({ block: 'nearest' });
 });
 const services = new ServicesPanel(model, (text) => {
@@ -51,7 +55,6 @@ const services = new ServicesPanel(model, (text) => {
 });
 const log = new EventLog();
 const problems = new ProblemList(model);
-new ComparePanel();
 const connection = new Connection(() => {
   agreement.forget();
   stream.retryNow();
@@ -91,7 +94,7 @@ const stream = followEvents(`events?past=${PAST_EVENTS}`, {
   },
   onLost: (failure) => {
     following = false;
-    if (document.body.dataset.state === 'live') log.note('Connection lost', failure.message);
+    if (['live', 'silent'].includes(document.body.dataset.state)) log.note('Connection lost', failure.message);
     connection.lost(failure);
   },
 });
@@ -180,7 +183,7 @@ function suggest(field, list, wanted) {
   byId(field).addEventListener('focus', () => {
     const names = new Set();
     for (const member of model.members.values()) {
-      if (names.size < MAX_SUGGESTIONS && wanted(member)) names.add(member.id.node_id);
+      if (names.size < MAX_SUGGESTIONS && wanted(member)) names.add(nameOf(member.id.node_id));
     }
     byId(list).replaceChildren(...[...names].map((name) => el('option', { value: name })));
   });
@@ -188,12 +191,17 @@ function suggest(field, list, wanted) {
 
 async function followVitals() {
   if (!document.hidden && model.self) {
+    const sent = new Date();
+    const silence = setTimeout(() => connection.silent(sent), SILENCE_MILLIS);
     try {
-      model.setVitals((await api.vitals()).members);
+      model.setVitals((await api.vitals(() => clearTimeout(silence))).members);
+      connection.responded();
     } catch (failure) {
       // An open stream outlasts a logout. A redirect to the login of another site has status 0.
       if (following && [0, 401, 403].includes(failure.status)) stream.fail(failure);
+      else if (failure.status) connection.responded();
     }
+    clearTimeout(silence);
     draw();
   }
   const large = model.members.size > LARGE_CLUSTER;
@@ -218,6 +226,14 @@ async function followOffers(loaded) {
   }
 }
 
+/** A link cannot send a bearer token. */
+async function showMetrics(click) {
+  if (!token.get()) return;
+  click.preventDefault();
+  showText('Metrics', await api.metrics().catch((failure) => `Cannot read the metrics: ${failure.message}`));
+}
+
+byId('metrics-link').addEventListener('click', showMetrics);
 suggest('key-member', 'member-names', () => true);
 suggest('compare-member', 'live-names', (member) => member.state === 'live' && !model.isSelf(member.id));
 syncWithUrl();

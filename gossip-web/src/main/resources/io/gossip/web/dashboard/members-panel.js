@@ -133,13 +133,14 @@ export class MembersPanel {
     setAttribute(state, 'class', `c-state is-${shownState}`);
     const [, word, since] = state.children;
     setText(word, shownState);
-    setText(since, member.since === null || member.paused ? '' : duration(this.#model.age(member.since)));
-    setAttribute(state, 'title', member.since === null ? null : `${member.state} since ${new Date(member.since).toLocaleString('en')}`);
+    // The node knows only when it learned of the state, which may be when it joined.
+    setText(since, member.since === null || member.paused ? '' : `≥ ${duration(this.#model.age(member.since))}`);
+    setAttribute(state, 'title', member.since === null ? null : `${member.state}, known since ${new Date(member.since).toLocaleString('en')}`);
     const [choose, { firstChild: address, lastChild: page }] = name.children;
     const shownName = nameOf(id.node_id);
     setName(choose, shownName);
     choose.value = id.node_id;
-    setAttribute(choose, 'aria-current', byId('key-member').value === id.node_id ? 'true' : null);
+    setAttribute(choose, 'aria-current', [id.node_id, shownName].includes(byId('key-member').value) ? 'true' : null);
     setAttribute(choose, 'title', `Show the keys of ${id.node_id}, generation ${id.generation_id}`);
     const generation = this.#repeated.has(id.node_id) ? ` · generation ${id.generation_id}` : '';
     const tags = [member.role, member.zone].map((tag) => (tag ? `${tag} · ` : '')).join(''); // first, because a narrow cell cuts off the end

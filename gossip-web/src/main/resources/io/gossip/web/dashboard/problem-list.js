@@ -3,10 +3,11 @@
 
 import { ApiError, api } from './api.js';
 import { byId, el, setText } from './dom.js';
-import { plural } from './format.js';
+import { moment, plural } from './format.js';
 import { withNames } from './names.js';
 
 const PERIOD_MILLIS = 2_000;
+const TIME = /(?<=known since )(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)/;
 const COMMAND = /'(gossip [^']*)'/;
 
 export class ProblemList {
@@ -27,11 +28,12 @@ export class ProblemList {
       if (latest) this.#diagnosis = { down: latest.down, findings: lasting(latest, this.#previous) };
       this.#previous = latest;
     } catch (failure) {
-      if (!(failure instanceof ApiError)) throw failure; // the event stream reports a lost connection
       this.#diagnosis = this.#previous = null; // an old verdict would mislead
+      if (!(failure instanceof ApiError)) throw failure; // the event stream reports a lost connection
+    } finally {
+      setTimeout(() => this.#follow(), PERIOD_MILLIS);
+      this.draw();
     }
-    this.draw();
-    setTimeout(() => this.#follow(), PERIOD_MILLIS);
   }
 
   draw() {
@@ -63,7 +65,11 @@ function item({ level, text, advice, consequences }) {
 /** Commands keep their node ids, which the rest of the text shows by name. */
 function line(label, text) {
   const parts = label === 'advice' ? text.split(COMMAND) : [text];
-  return el('p', {}, el('b', {}, `${label}: `), ...parts.map((part, i) => (i % 2 ? el('code', {}, part) : withNames(part))));
+  return el('p', {}, el('b', {}, `${label}: `), ...parts.flatMap((part, i) => (i % 2 ? el('code', {}, part) : withLocalTimes(withNames(part)))));
+}
+
+function withLocalTimes(text) {
+  return text.split(TIME).map((part, i) => (i % 2 ? el('time', { datetime: part, title: part }, moment(new Date(part))) : part));
 }
 
 function verdictOf({ down, findings }) {

@@ -35,9 +35,14 @@ function shard(name, offers) {
   return { name, providers, hasFault, isDown: hasFault || (providers === 0 && offers.some((offer) => offer.state === 'expired')) };
 }
 
+/** @param {Offer} offer @returns {string|null} where callers reach it */
+export function placeOf({ address, bus }) {
+  return bus ? 'event bus' : address;
+}
+
 /** @param {Offer[]} before @param {Offer[]} after @returns {Offer[]} the offers that have changed; those that are gone have the state `withdrawn` */
 export function changesOf(before, after) {
-  const keyOf = ({ service: name, address, id }) => [name, address, id.node_id, id.generation_id].join('\n');
+  const keyOf = ({ service: name, address, bus, id }) => [name, address, bus, id.node_id, id.generation_id].join('\n');
   const gone = new Map(before.map((offer) => [keyOf(offer), offer]));
   const changed = after.filter((offer) => {
     const previous = gone.get(keyOf(offer));

@@ -4,6 +4,7 @@
 import { byId, debounce, el, setText } from './dom.js';
 import { count, plural, shorten, toneOf } from './format.js';
 import { nameOf } from './names.js';
+import { placeOf } from './service-model.js';
 
 const MAX_SERVICES = 300; // further ones are only counted, and found by the filter
 const MAX_OFFERS = 200; // of a service that is opened; likewise for its shards
@@ -99,10 +100,11 @@ function first(all, limit, describe) {
   return { items: all.slice(0, limit).map(describe), more: all.length > limit ? `and ${count(all.length - limit)} more` : '' };
 }
 
-function describeOffer({ id, address, state, reason, shard, tls, metadata }) {
+function describeOffer(offer) {
+  const { id, state, reason, shard, tls, metadata } = offer;
   const entries = Object.entries(metadata).map(([key, value]) => `${key} = ${shorten(value, MAX_VALUE_LENGTH)}`);
   const facts = [shard !== undefined && `shard ${shard}`, tls && 'TLS', ...entries].filter(Boolean).join(' · ');
-  return { state, address: address ?? 'no address', member: nameOf(id.node_id), reason, facts };
+  return { state, address: placeOf(offer) ?? 'no address', member: nameOf(id.node_id), reason, facts };
 }
 
 function offerRow({ state, address, member, reason, facts }) {

@@ -39,10 +39,14 @@ final class Applications implements AutoCloseable {
         }
 
         void openDashboard(Browser browser) {
+            browser.openDashboard(httpPort(browser));
+        }
+
+        int httpPort(Browser browser) {
             browser.await(
                     "the port is announced", () -> !announced("gossip:http").isEmpty());
             String address = announced("gossip:http");
-            browser.openDashboard(Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
+            return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
         }
     }
 

@@ -15,12 +15,14 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.http.ClientConfig;
@@ -120,6 +122,17 @@ final class Browser implements AutoCloseable {
                 return false;
             }
         });
+    }
+
+    void doubleClick(String selector) {
+        await(selector, () -> !driver.findElements(By.cssSelector(selector)).isEmpty());
+        execute("document.querySelector(arguments[0]).scrollIntoView({block: 'center'})", selector);
+        new Actions(driver).doubleClick(find(selector)).perform();
+    }
+
+    /** Presses a key in the element that has the focus. */
+    void press(Keys key) {
+        new Actions(driver).sendKeys(key).perform();
     }
 
     void type(String selector, String text) {

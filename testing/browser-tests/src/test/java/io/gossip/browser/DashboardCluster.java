@@ -75,6 +75,12 @@ final class DashboardCluster implements AutoCloseable {
         return cluster;
     }
 
+    /** Starts another member, without security options. */
+    Member add(String nodeId) {
+        start(nodeId, new GossipWebOptions().setPort(0));
+        return members.get(members.size() - 1);
+    }
+
     private void start(String nodeId, GossipWebOptions web) {
         int number = members.size();
         GossipNodeOptions node = new GossipNodeOptions()

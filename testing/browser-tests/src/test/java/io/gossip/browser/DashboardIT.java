@@ -215,7 +215,7 @@ class DashboardIT {
         assertThat(DashboardCluster.await(first.service().get("team")).value()).isEqualTo("checkout");
 
         browser.click("[aria-label='Delete team']");
-        browser.click("[aria-label='Really delete team?']");
+        browser.click("#delete-confirm");
 
         browser.awaitText("#key-outcome", "Deleted team");
         browser.awaitNoText("#key-view", "checkout");
@@ -394,8 +394,25 @@ class DashboardIT {
             browser.awaitText("#member-view tr.dead .c-state small", " s");
             browser.awaitText("#event-view", "mortal is dead");
             assertThat(browser.find("#member-view tr.dead .c-state").getDomAttribute("title"))
-                    .startsWith("dead since ");
+                    .startsWith("dead, known since ");
             browser.screenshot("death");
+        }
+    }
+
+    @Test
+    void aMemberThatJoinedAfterADeathSaysSinceWhenItKnowsOfIt() {
+        try (DashboardCluster mortals = DashboardCluster.of("watcher", "mortal")) {
+            browser.openDashboard(mortals.member(0).httpPort());
+            browser.awaitText("#live-count", "2");
+            mortals.unplug(1);
+            browser.awaitText("#dead-count", "1");
+
+            browser.openDashboard(mortals.add("late").httpPort());
+
+            browser.awaitText("#problems", "mortal is dead, known since ");
+            assertThat(browser.text("#problems time")).matches("(\\w+ \\d+ )?\\d\\d:\\d\\d:\\d\\d");
+            browser.awaitText("#member-view tr.dead .c-state small", "\u2265 ");
+            browser.screenshot("late");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** Tests the API documentation page. */
 class DocsPageIT {
@@ -19,6 +20,10 @@ class DocsPageIT {
             + "    .map(example => typeof example === 'string' ? example : JSON.stringify(example, null, 2));"
             + "  done([examples.length > 50, ...examples.filter(example => !shown.has(example))]);"
             + "});";
+
+    /** A script that returns the id of the operation that reads a path. */
+    private static final String ID_OF_GET = "return [...document.querySelectorAll('#operations summary')]"
+            + ".find(summary => summary.textContent.startsWith('GET' + arguments[0] + ' ')).parentElement.id";
 
     @Test
     void showsAllExamplesAndIsAccessible() {
@@ -36,6 +41,39 @@ class DocsPageIT {
                         .isEqualTo((long) width);
                 assertThat(browser.accessibilityViolations()).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void sendsReadsWithTheirParametersAndLinksBack() {
+        try (DashboardCluster cluster = DashboardCluster.of("alone");
+                Browser browser = Browser.open()) {
+            DashboardCluster.await(cluster.member(0).service().set("a/b?", "<img src=x>"));
+            browser.go("http://127.0.0.1:" + cluster.member(0).httpPort() + "/docs#members");
+
+            browser.click("#members form button");
+
+            browser.awaitText("#members [role=status]", "200 OK");
+            assertThat(browser.text("#members .response")).contains("\"node_id\": \"alone\"");
+            browser.screenshot("docs");
+
+            browser.type("#members form input", "dead" + Keys.ENTER);
+            browser.awaitText("#members .response", "\"members\": []");
+
+            String entry = "#" + browser.run(ID_OF_GET, "/api/v1/keys/{key}");
+            browser.click(entry + " > summary");
+            browser.type(entry + " form input[required]", "a/b?" + Keys.ENTER);
+            browser.awaitText(entry + " .response", "\"value\": \"<img src=x>\"");
+
+            assertThat(browser.run("return document.querySelectorAll('img').length"))
+                    .isEqualTo(0L);
+            assertThat(browser.text("#" + browser.run(ID_OF_GET, "/update_service")))
+                    .as("a GET that writes")
+                    .doesNotContain("Send");
+            assertThat(browser.text("#operations")).contains("such as 30s").doesNotContain("(?:", "[0-9]");
+
+            browser.click("a[href=dashboard]");
+            browser.awaitText("#connection-text", "Connected");
         }
     }
 }

@@ -28,7 +28,7 @@ final class Doctor {
     /** {@return the findings on the page, in the doctor's layout} */
     static String onPage(Browser browser) {
         return (String) browser.run("""
-                const text = (part) => part.tagName === 'CODE' ? `'${part.textContent}'` : part.textContent;
+                const text = (part) => part.tagName === 'CODE' ? `'${part.textContent}'` : part.dateTime ?? part.textContent;
                 return [...document.querySelectorAll('#problems p')]
                   .map((line) => (line.previousSibling ? '  ' : '') + [...line.childNodes].map(text).join('') + '\\n').join('');
                 """);

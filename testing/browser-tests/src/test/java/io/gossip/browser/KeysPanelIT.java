@@ -92,6 +92,29 @@ class KeysPanelIT {
                 .isEqualTo("checkout");
     }
 
+    @Test
+    void keysAndCompareAcceptTheNameThatTheTableShows() {
+        DashboardCluster.await(cluster.member(1).service().set("owner", "the eagle"));
+        browser.awaitText("#member-view button[value='" + OTHER + "']", "merry-eagle-sails");
+
+        browser.type("#key-member", "merry-eagle-sails" + Keys.TAB);
+        browser.awaitText("#key-view", "the eagle");
+
+        browser.type("#compare-member", "merry-eagle-sails" + Keys.ENTER);
+        browser.awaitText("#compare-tally", "2 members");
+
+        browser.go("http://127.0.0.1:" + cluster.member(0).httpPort() + "/dashboard?member=merry-eagle-sails");
+        browser.awaitText("#key-view", "the eagle");
+    }
+
+    @Test
+    void aClickOnAMemberPutsItIntoCompare() {
+        browser.click("#member-view button[value='" + OTHER + "']");
+        browser.click("#compare-form [type=submit]");
+
+        browser.awaitText("#compare-tally", "2 members");
+    }
+
     private static void shows(String selector) {
         browser.await("the end of " + selector, () -> (Boolean) browser.run(SHOWS_ITS_END, selector));
     }

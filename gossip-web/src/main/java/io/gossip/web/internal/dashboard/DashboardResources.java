@@ -42,6 +42,7 @@ public final class DashboardResources {
             "compare-panel.js",
             "connection.js",
             "consistent-panel.js",
+            "dialogs.js",
             "dom.js",
             "event-log.js",
             "event-stream.js",

@@ -228,9 +228,11 @@ final class NodeRules {
     private static String describeDeaths(List<ListedMember> dead) {
         String names = Finding.abbreviate(
                 dead.stream().map(member -> member.identity().nodeId()).toList());
-        Optional<String> since = dead.get(0).since().map(time -> " since " + time.truncatedTo(ChronoUnit.SECONDS));
+        // A member that joined after a death knows only when it heard of it.
+        Optional<String> since =
+                dead.get(0).since().map(time -> " known since " + time.truncatedTo(ChronoUnit.SECONDS));
         return dead.size() == 1
-                ? names + since.map(" has been dead"::concat).orElse(" is dead")
+                ? names + " is dead" + since.map(","::concat).orElse("")
                 : names + " are dead" + since.map(", the latest"::concat).orElse("");
     }
 }
