@@ -106,6 +106,28 @@ final class ServicesCommandIT {
     }
 
     @Test
+    void showsAnEventBusServiceAndWarnsThatItsLastConsumerStaysInUse() {
+        String response = """
+                {"unconfirmed":[{"node_id":"old"}],"offers":[{"service":"stock","id":{"node_id":"one"},"address":null,
+                "bus":true,"state":"ready","provider":true,"providers":0,"reason":"","tls":false,"metadata":{}}]}
+                """;
+        int port = LocalNode.await(vertx.createHttpServer()
+                        .requestHandler(request -> request.response().end(response))
+                        .listen(0, "127.0.0.1"))
+                .actualPort();
+        String url = "--url=127.0.0.1:" + port;
+
+        assertThat(CommandResult.of("services", "--timeout=60s", url).out()).isEqualTo("""
+                SERVICE  ADDRESS    NODE  STATE  TLS  SHARD  METADATA
+                stock    event bus  one   ready  -    -      -
+                """);
+        CommandResult drain = CommandResult.of("drain", "--timeout=60s", url);
+        assertThat(drain.status()).isOne();
+        assertThat(drain.out()).contains("stock on the event bus", "may still get its messages");
+        assertThat(drain.err()).contains("not confirmed by old", "Members of 0.9.0 ignore");
+    }
+
+    @Test
     void explainsAServerWithoutTheRoute() {
         int port = LocalNode.await(vertx.createHttpServer()
                         .requestHandler(

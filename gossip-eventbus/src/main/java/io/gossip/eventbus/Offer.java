@@ -13,12 +13,12 @@ import io.vertx.core.Future;
  * <p><b>Threads:</b> thread-safe.
  */
 public interface Offer {
-    /** {@return the name, shard and address with which the offer was made} */
+    /** {@return the name, shard and address with which the offer was made} For a consumer, the host only identifies its member. */
     ServiceInfo service();
 
     /**
-     * Ends the offer for all instances of its verticle. The server keeps running, and is drained when the verticle ends. This method
-     * is idempotent.
+     * Ends the offer for all instances of its verticle. The server keeps running, and is drained when the verticle ends. A consumer
+     * finishes its work and is unregistered, which the result waits for. This method is idempotent.
      *
      * @return completes on the caller's context, 250 ms after the other members have confirmed the withdrawal. It fails with a
      *     {@link java.util.concurrent.TimeoutException} that names those that have not within 5 s. The offer has then ended too

@@ -16,6 +16,9 @@ public final class EventBusReservedKeys {
     /** The word in {@code gossip:can} of a cluster manager that works with lite members. */
     public static final String LITE_CAPABILITY = "lite-members";
 
+    /** The word in {@code gossip:can} of a cluster manager whose {@code send} and {@code request} obey {@link #UNREADY}. */
+    public static final String UNREADY_CAPABILITY = "bus-offers";
+
     /** The event bus address of a member, as JSON. The value is {@code {}} from the join until the address is known. */
     public static final String NODE = ReservedKeys.BUS;
 
@@ -39,6 +42,15 @@ public final class EventBusReservedKeys {
 
     /** Present while a member's Vert.x instance is closing, so that senders prefer the consumers of other members. */
     public static final String CLOSING = Member.CLOSING;
+
+    /**
+     * The prefix of one key per offered address whose offer is not ready, so that senders prefer the consumers of other members. The
+     * value is {@link #BUSY}, or else the offer is not listed.
+     */
+    public static final String UNREADY = NODE + "-unready/";
+
+    /** The value of {@link #UNREADY} while the offer is listed as a last resort. */
+    public static final String BUSY = "busy";
 
     private static final int MAX_CONSUMERS = 1_000_000;
 

@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.eventbus;
 import io.gossip.cluster.internal.keyed.KeyedBusRoutingRegistry;
 import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.cluster.internal.vertx.Recipients;
+import io.gossip.cluster.internal.vertx.UnreadyConsumers;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.keys.ReservedKeys;
@@ -119,6 +120,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     /** The node ids of the members with former consumers, from before the bus gets those until after it has lost them. */
     private final Set<String> refilling = ConcurrentHashMap.newKeySet();
 
+    private final UnreadyConsumers unready = new UnreadyConsumers();
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private volatile boolean keepsMessages;
     private volatile boolean keepsPausedConsumers;
@@ -241,6 +243,11 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     @Override
     public Set<String> refilling() {
         return Collections.unmodifiableSet(refilling);
+    }
+
+    @Override
+    public UnreadyConsumers unready() {
+        return unready;
     }
 
     /** Lists the consumers of a member in a long pause too, because the bus can keep requests away from them. */
@@ -401,7 +408,16 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
         return keepsMessages && roster.awaits(member);
     }
 
+    private void indexUnready(Member member) {
+        boolean isIndexed = isIndexed(member) && member.isListed();
+        unready.update(
+                nodeId(member),
+                isIndexed ? keysByPrefix.apply(member.identity(), EventBusReservedKeys.UNREADY) : List.of(),
+                isIndexed && member.copy().isRefilling());
+    }
+
     private void indexConsumers(Member member) {
+        indexUnready(member);
         indexFormerConsumers(member);
         index(member, keysByPrefix.apply(member.identity(), EventBusReservedKeys.CONSUMERS));
     }
@@ -421,6 +437,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     private void forgetConsumers(Member member) {
         List.copyOf(consumersOf(member).keySet()).forEach(address -> setConsumers(member, address, null));
         consumers.remove(member);
+        indexUnready(member);
     }
 
     private void keyChanged(Member member, String key, @Nullable String value) {
@@ -428,6 +445,8 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
             if (isIndexed(member)) {
                 setConsumers(member, key.substring(EventBusReservedKeys.CONSUMERS.length()), value);
             }
+        } else if (key.startsWith(EventBusReservedKeys.UNREADY)) {
+            indexUnready(member);
         } else if (EventBusReservedKeys.isNodeKey(key) && value != null) {
             // The address is kept when the key is deleted, so a member that leaves still gets the replies in flight.
             infos.compute(

@@ -5,6 +5,7 @@ import io.vertx.core.Completable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes {@code send} and {@code request} choose a silent, stalled, paused or refilling member, or one whose connection drains, only if no other has a consumer, while publications still go to it.
+ * The same holds for a member whose offer of that address is not ready.
  * Vert.x takes both from one list of consumers, so this class wraps the private node selector of the bus. It uses a proxy, because
  * Vert.x does not export that interface.
  *
@@ -24,18 +26,22 @@ final class AvoidingSelector {
     private final Method selectForSend;
     private final Method selectForPublish;
     private final List<Set<String>> avoided;
+    private final UnreadyConsumers unready;
     private final AtomicInteger turn = new AtomicInteger();
 
-    private AvoidingSelector(Class<?> type, Object delegate, List<Set<String>> avoided) throws NoSuchMethodException {
+    private AvoidingSelector(Class<?> type, Object delegate, List<Set<String>> avoided, UnreadyConsumers unready)
+            throws NoSuchMethodException {
         this.delegate = delegate;
         this.selectForSend = type.getMethod("selectForSend", String.class, Completable.class);
         this.selectForPublish = type.getMethod("selectForPublish", String.class, Completable.class);
         this.avoided = avoided;
+        this.unready = unready;
     }
 
     /** Wraps a selector of the given interface. {@code avoided} has thread-safe views of Vert.x node ids, the worst choice first. */
-    static Object wrap(Class<?> type, Object delegate, List<Set<String>> avoided) throws NoSuchMethodException {
-        AvoidingSelector selector = new AvoidingSelector(type, delegate, avoided);
+    static Object wrap(Class<?> type, Object delegate, List<Set<String>> avoided, UnreadyConsumers unready)
+            throws NoSuchMethodException {
+        AvoidingSelector selector = new AvoidingSelector(type, delegate, avoided, unready);
         return Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
@@ -44,7 +50,11 @@ final class AvoidingSelector {
 
     @SuppressWarnings("unchecked") // the type of the parameter
     private @Nullable Object invoke(Method method, Object[] arguments) {
-        if (avoidsNobody() || !method.equals(selectForSend)) {
+        if ((avoidsNobody() && unready.isEmpty()) || !method.equals(selectForSend)) {
+            return call(method, arguments);
+        }
+        String address = (String) arguments[0];
+        if (avoidsNobody() && unready.of(address).isEmpty()) {
             return call(method, arguments);
         }
         Completable<String> result = (Completable<String>) arguments[1];
@@ -52,16 +62,17 @@ final class AvoidingSelector {
         // messages.
         AtomicReference<@Nullable Iterable<String>> consumers = new AtomicReference<>();
         Completable<Iterable<String>> onAll = (all, failure) -> consumers.set(all);
-        call(selectForPublish, arguments[0], onAll);
+        call(selectForPublish, address, onAll);
         Completable<String> onChosen = (chosen, failure) -> {
             Iterable<String> all = consumers.get();
-            if (chosen != null && all != null && avoided.stream().anyMatch(members -> members.contains(chosen))) {
-                result.succeed(bestOr(chosen, all));
+            List<Set<String>> ranked = ranked(address);
+            if (chosen != null && all != null && ranked.stream().anyMatch(members -> members.contains(chosen))) {
+                result.succeed(bestOr(chosen, all, ranked));
             } else {
                 result.complete(chosen, failure);
             }
         };
-        return call(selectForSend, arguments[0], onChosen);
+        return call(selectForSend, address, onChosen);
     }
 
     private boolean avoidsNobody() {
@@ -73,9 +84,21 @@ final class AvoidingSelector {
         return true;
     }
 
-    private String bestOr(String chosen, Iterable<String> all) {
+    /** Only a silent member is a worse choice than one whose offer is not listed. A busy one is the best of those avoided. */
+    private List<Set<String>> ranked(String address) {
+        UnreadyConsumers.Members members = unready.of(address);
+        if (members.isEmpty()) {
+            return avoided;
+        }
+        List<Set<String>> ranked = new ArrayList<>(avoided);
+        ranked.add(1, members.unlisted());
+        ranked.add(members.busy());
+        return ranked;
+    }
+
+    private String bestOr(String chosen, Iterable<String> all, List<Set<String>> ranked) {
         List<String> best = StreamSupport.stream(all.spliterator(), false).toList();
-        for (Set<String> members : avoided) {
+        for (Set<String> members : ranked) {
             List<String> others =
                     best.stream().filter(nodeId -> !members.contains(nodeId)).toList();
             best = others.isEmpty() ? best : others;

@@ -65,6 +65,10 @@ public final class BusConnections {
                 recipients.silent(), stalled.nodeIds(), drains.nodeIds(), recipients.paused(), recipients.refilling());
     }
 
+    UnreadyConsumers unready() {
+        return recipients.unready();
+    }
+
     /** {@return the socket for the bus} Each call of the dialer opens a real one to the same address. */
     Future<NetSocket> connect(Supplier<Future<NetSocket>> dialer) {
         Client client = installed;

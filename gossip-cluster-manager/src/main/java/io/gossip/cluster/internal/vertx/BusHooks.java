@@ -117,7 +117,7 @@ public final class BusHooks {
      * Patches a bus that has not started yet.
      *
      * @param needsAvoidance whether a setting depends on the result, so that its lack deserves a warning of its own
-     * @return whether requests avoid silent, stalled and paused members
+     * @return whether requests avoid silent, stalled and paused members, and those whose offers are not ready
      * @throws IllegalStateException if the shared secret or {@code bus-port} cannot be applied
      */
     public boolean install(GossipNode node, BusConnections connections, boolean needsAvoidance) {
@@ -236,7 +236,9 @@ public final class BusHooks {
     private boolean patchSelector(BusConnections connections, boolean isNeeded) {
         try {
             Class<?> type = field(vertx.eventBus().getClass(), "nodeSelector").getType();
-            write("nodeSelector", AvoidingSelector.wrap(type, read("nodeSelector"), connections.avoided()));
+            write(
+                    "nodeSelector",
+                    AvoidingSelector.wrap(type, read("nodeSelector"), connections.avoided(), connections.unready()));
             return true;
         } catch (ReflectiveOperationException | RuntimeException inaccessible) {
             LOG.log(

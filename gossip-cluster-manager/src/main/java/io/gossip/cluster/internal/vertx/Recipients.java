@@ -23,6 +23,9 @@ public interface Recipients {
     /** {@return a view of the members whose keys are arriving again, so that some of their consumers may no longer exist} */
     Set<String> refilling();
 
+    /** {@return a view of the members whose offers of an address are not ready} */
+    UnreadyConsumers unready();
+
     /** Calls an observer on any thread after a member was unlisted, or {@link #silent} or {@link #keepsMessages} has changed. Returns the action that removes it. */
     Runnable observe(Runnable observer);
 }

@@ -136,7 +136,12 @@ public final class Discovery {
         if (keys == null) {
             membersListeners.forEach(Runnable::run);
         }
-        if (keys != null && keys.node().equals(update.picture().self()) && changes(keys, ServiceInfo.KEY)) {
+        ClusterPicture picture = update.picture();
+        if (before == null || keys == null || keys.node().equals(picture.self())) {
+            offers.setReady(
+                    picture.member(picture.self()).filter(picture::isReady).isPresent());
+        }
+        if (keys != null && keys.node().equals(picture.self()) && changes(keys, ServiceInfo.KEY)) {
             offers.republish();
         }
     }

@@ -2,6 +2,7 @@
 package io.gossip.eventbus.internal.discovery;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Future;
@@ -43,7 +44,7 @@ public final class Drains {
      * The outcome of a command, which is in effect in any case.
      *
      * @param offers the member's own offers that the command covers
-     * @param unconfirmed the members that did not confirm the change in time
+     * @param unconfirmed the members that did not confirm the change in time, or that ignore the drain of an event bus service
      */
     public record Result(List<OfferStatus> offers, Set<NodeIdentity> unconfirmed) {}
 
@@ -190,6 +191,9 @@ public final class Drains {
         return joined.compose(unheard -> table.confirmed(OfferWriter.confirmAll(node, prefix, OfferTable.CONFIRMATION))
                         .map(late ->
                                 Stream.concat(unheard.stream(), late.stream()).collect(Collectors.toSet())))
+                .compose(late -> drainsConsumer(command)
+                        ? table.confirmed(BusOffers.withIgnoring(node, late, Member::isLiveOrPaused))
+                        : Future.succeededFuture(late))
                 .eventually(() -> command.drains ? table.linger() : Future.succeededFuture())
                 .andThen(done -> pending.remove(command))
                 .compose(late -> writes.stream()
@@ -197,6 +201,10 @@ public final class Drains {
                         .findFirst()
                         .orElse(Future.succeededFuture())
                         .map(written -> result(command, late)));
+    }
+
+    private boolean drainsConsumer(Command command) {
+        return command.drains && claims(command).stream().anyMatch(claim -> claim.offer.bus());
     }
 
     private Result result(Command command, Set<NodeIdentity> late) {

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.discovery;
+
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.transport.GossipNode;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** An offered consumer, with the context that has offered it. Thread-safe. */
+record BusConsumer(MessageConsumer<?> consumer, Context context) {
+    String address() {
+        return consumer.address();
+    }
+
+    /** Fails unless other members can reach the consumer through the cluster manager of a node. */
+    Future<Void> requireOnBusOf(GossipNode node, OfferKey offer) {
+        return node.withState(access ->
+                        access.get(EventBusReservedKeys.CONSUMERS + address()).isPresent())
+                .compose(isAnnounced -> isAnnounced && consumer.isRegistered()
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(new IllegalStateException("Cannot offer " + offer
+                                + ", because other members cannot reach its consumer through this member. Cluster"
+                                + " Vert.x with GossipClusterManager, let the GossipVerticle use its node, and offer"
+                                + " a registered consumer that is not local")));
+    }
+
+    /** {@return the application's check, which also fails while the consumer is not registered} */
+    Supplier<Future<?>> check(@Nullable Supplier<? extends Future<?>> given) {
+        return () -> {
+            if (!consumer.isRegistered()) {
+                return Future.failedFuture(new CheckFailure("consumer not registered"));
+            }
+            return given == null ? Future.succeededFuture() : given.get();
+        };
+    }
+
+    /** Unregisters on the consumer's context, behind the messages that wait there. It does not wait for other members. */
+    Future<Void> unregister() {
+        Promise<Void> done = Promise.promise();
+        Runnable task = () -> {
+            consumer.unregister();
+            done.complete();
+        };
+        try {
+            context.runOnContext(now -> task.run());
+        } catch (RejectedExecutionException ended) {
+            task.run();
+        }
+        return done.future();
+    }
+}

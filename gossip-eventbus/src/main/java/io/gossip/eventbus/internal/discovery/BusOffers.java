@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.discovery;
+
+import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Capabilities;
+import io.gossip.core.internal.table.Member;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.store.NotStoredException;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The consumers behind the claims of event bus services.
+ *
+ * <p>A consumer stays registered until its claim has ended, because Vert.x drops the messages that are on their way to one that is
+ * unregistered, and because it must get every publication. Until then, the key {@link EventBusReservedKeys#UNREADY} tells the senders to
+ * choose another member whenever the offer is not ready.
+ *
+ * <p><b>Threads:</b> confined to the context of the offers.
+ */
+final class BusOffers {
+    /** The limit of each of the two waits for work in progress. Together, they take as long as the shutdown of a server. */
+    private static final long WAIT_MILLIS = 5_000;
+
+    private static final long POLL_MILLIS = 50;
+
+    /** The consumers of a claim. The node is that of the cluster manager, which outlives the claim's member. */
+    private record Binding(Claim claim, GossipNode node, String address, List<BusConsumer> consumers) {}
+
+    private final OfferTable table;
+    private final Deliveries deliveries;
+
+    /** Each stays until its consumers are unregistered, which a blocked context can delay beyond the end of its claim. */
+    private final Map<Claim, Binding> bindings = new LinkedHashMap<>();
+
+    BusOffers(OfferTable table) {
+        this.table = table;
+        deliveries = new Deliveries(table.loop.context().owner().eventBus(), table.clock);
+    }
+
+    /** An address has one routing key, so it can follow the state of only one offer. */
+    void requireOneName(OfferKey offer, String address) {
+        for (Binding other : bindings.values()) {
+            if (other.claim.isActive() && other.claim.hasKeyOf(offer) != other.address.equals(address)) {
+                throw new Offers.ConflictException("Cannot offer " + offer + " at the address '" + address
+                        + "', because this member offers " + other.claim.offer + " at '" + other.address
+                        + "'. Give each address one name, and each name one address");
+            }
+        }
+    }
+
+    void add(Claim claim, GossipNode node, BusConsumer consumer) {
+        List<BusConsumer> consumers = bindings.computeIfAbsent(
+                        claim, first -> new Binding(claim, node, consumer.address(), new ArrayList<>()))
+                .consumers;
+        consumers.removeIf(known -> known.equals(consumer) || !known.consumer().isRegistered());
+        consumers.add(consumer);
+        watchAddresses();
+    }
+
+    /** Forgets the consumers of a claim, without unregistering them. */
+    void remove(Claim claim) {
+        Binding binding = bindings.remove(claim);
+        if (binding != null) {
+            watchAddresses();
+            route(binding);
+        }
+    }
+
+    private void watchAddresses() {
+        deliveries.watch(bindings.values().stream().map(Binding::address).collect(Collectors.toSet()));
+    }
+
+    /** Brings the routing key of a claim's address in line with the current claims. It does nothing for a server. */
+    Future<Void> route(Claim claim) {
+        Binding binding = bindings.get(claim);
+        return binding == null ? Future.succeededFuture() : route(binding);
+    }
+
+    private Future<Void> route(Binding binding) {
+        Optional<String> value = routingValue(binding.node, binding.address);
+        return binding.node
+                .withState(access -> access.setReserved(EventBusReservedKeys.UNREADY + binding.address, value))
+                .<Void>mapEmpty()
+                .recover(failure -> failure instanceof NotStoredException
+                        ? Future.succeededFuture() // the key is in effect, and needs no store
+                        : Future.failedFuture(failure));
+    }
+
+    private Optional<String> routingValue(GossipNode node, String address) {
+        List<Claim> claims = bindings.values().stream()
+                .filter(binding -> binding.address.equals(address))
+                .map(Binding::claim)
+                .toList();
+        Optional<StatesKey.Entry> ready = claims.stream()
+                .filter(claim -> claim.isActive() && claim.isAt(node) && claim.member.isReady())
+                .flatMap(claim -> table.entry(node, claim.offer).stream())
+                .filter(entry -> entry.state() == OfferState.READY)
+                .findFirst();
+        if (ready.isPresent()) {
+            return ready.filter(StatesKey.Entry::busy).map(busy -> EventBusReservedKeys.BUSY);
+        }
+        return claims.isEmpty() ? Optional.empty() : Optional.of("");
+    }
+
+    /** {@return the members that have not confirmed a routing key, and those on the bus that would not obey it} */
+    static Future<Set<NodeIdentity>> withIgnoring(GossipNode node, Set<NodeIdentity> late, Predicate<Member> counts) {
+        return node.withState(access -> Stream.concat(
+                        late.stream(),
+                        NodeInternals.of(node).members().members().stream()
+                                .filter(counts.and(BusOffers::ignoresRouting))
+                                .map(Member::identity))
+                .collect(Collectors.toSet()));
+    }
+
+    private static boolean ignoresRouting(Member member) {
+        return member.announces(EventBusReservedKeys.nodeKey(member))
+                && !member.announced(Capabilities.KEY).contains(EventBusReservedKeys.UNREADY_CAPABILITY);
+    }
+
+    /**
+     * Unregisters the consumers of a withdrawn claim. The first wait is for their backlog, which Vert.x would drop. The second is for
+     * the replies of a consumer that has never become idle, as the last one of its address. It does nothing for a server.
+     */
+    Future<Void> unregister(Claim claim) {
+        Binding binding = bindings.get(claim);
+        if (binding == null) {
+            return Future.succeededFuture();
+        }
+        return await(deliveries.idle(binding.address), WAIT_MILLIS).compose(idle -> {
+            Future<?> unregistered = Future.join(
+                    binding.consumers.stream().map(BusConsumer::unregister).toList());
+            Future<Void> answered = table.loop
+                    .call(() -> unregistered)
+                    .compose(done -> await(deliveries.answered(binding.address), WAIT_MILLIS))
+                    .andThen(done -> remove(claim));
+            return table.loop.within(WAIT_MILLIS, answered).otherwiseEmpty();
+        });
+    }
+
+    /** Waits for the open requests of a withdrawn claim, whose consumers stay registered and avoided until Vert.x has closed. */
+    Future<Void> leaveToClose(Claim claim) {
+        Binding binding = bindings.get(claim);
+        return binding == null
+                ? Future.succeededFuture()
+                : await(deliveries.answered(binding.address), 2 * WAIT_MILLIS);
+    }
+
+    private Future<Void> await(BooleanSupplier condition, long leftMillis) {
+        return leftMillis <= 0 || condition.getAsBoolean()
+                ? Future.succeededFuture()
+                : table.loop.delay(POLL_MILLIS).compose(due -> await(condition, leftMillis - POLL_MILLIS));
+    }
+}
