@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport;
 
+import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.identity.GossipAddress;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.BindException;
 import java.util.List;
+import java.util.Objects;
 
 /** Binds the socket of a starting node to the first free address of a list. */
 final class FirstFreeAddressBinder {
@@ -27,8 +29,9 @@ final class FirstFreeAddressBinder {
             }
             BindException all = new BindException(
                     "Cannot listen on any of the " + candidates.size() + " UDP addresses from "
-                            + candidates.get(0) + " to " + candidates.get(index)
-                            + ". Other members on this machine probably use them all. Stop one, or set"
+                            + candidates.get(0) + " to " + candidates.get(index) + ": "
+                            + ErrorTextSanitizer.oneLine(Objects.requireNonNullElse(failure.getCause(), failure))
+                            + ". If other members on this machine use them all, stop one, or set"
                             + " listenAddress (GOSSIP_GOSSIP_ADDR) to HOST:PORT with a free port, and give this member a seed");
             all.initCause(failure);
             return Future.failedFuture(all);

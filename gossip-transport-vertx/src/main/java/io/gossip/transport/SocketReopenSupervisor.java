@@ -153,7 +153,7 @@ final class SocketReopenSupervisor {
         return current == null ? pending : current.close();
     }
 
-    private boolean isClosed() {
+    boolean isClosed() {
         return state == State.CLOSED;
     }
 

@@ -9,15 +9,19 @@ import io.gossip.transport.AddressSelectionRules.Seed;
 import io.gossip.transport.internal.discovery.HostResolver;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
+import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
+import io.gossip.transport.store.MemberStore;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.BindException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -237,8 +242,36 @@ class NodeAddressSelectorTest {
         assertThat(startupInfo(first).localRange()).isEmpty();
         assertThat(Waiting.failure(start(seeded(null).setLocalDiscovery(false), MANAGER)))
                 .isInstanceOf(BindException.class);
-        assertThat(Waiting.failure(start(seeded(null), ClusterManagerAddressHints.NONE)))
+        assertThat(Waiting.failure(start(seeded(null).setLocalDiscovery(false), ClusterManagerAddressHints.NONE)))
                 .isInstanceOf(BindException.class);
+    }
+
+    @Test
+    void tenCopiesTakeTheSeedsPortAndThoseAfterIt() {
+        assertThat(IntStream.range(0, 10).mapToObj(i -> Waiting.result(start(seeded("members:7280"), MANAGER))))
+                .map(node -> node.self().gossipAddress().port())
+                .isEqualTo(IntStream.range(7280, 7290).boxed().toList());
+        assertThat(Waiting.failure(start(seeded("members:7280"), MANAGER)))
+                .isInstanceOf(BindException.class)
+                .hasMessageContainingAll("10.1.0.7:7280", "10.1.0.7:7289");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"members:7280", "127.0.0.1:7280"})
+    void aMemberWithAnIdentityOfItsOwnTakesNoSparePort(String seed, @TempDir Path directory) throws IOException {
+        Path key = directory.resolve("key.pem");
+        IdentityKeyFile.create(key);
+        Waiting.result(start(seeded(seed), MANAGER));
+
+        assertThat(Waiting.failure(start(seeded(seed).setNodeId("one"), ClusterManagerAddressHints.NONE)))
+                .isInstanceOf(BindException.class)
+                .hasMessageContaining("node-id");
+        assertThat(Waiting.failure(start(seeded(seed).setIdentityKey(key.toString()), ClusterManagerAddressHints.NONE)))
+                .isInstanceOf(BindException.class)
+                .hasMessageContaining("identity-key");
+        assertThat(Waiting.failure(start(seeded(seed), ClusterManagerAddressHints.NONE, new BlockingStore())))
+                .isInstanceOf(BindException.class)
+                .hasMessageContaining("data directory");
     }
 
     @ParameterizedTest
@@ -436,6 +469,11 @@ class NodeAddressSelectorTest {
     }
 
     private Future<GossipNode> start(GossipNodeOptions options, ClusterManagerAddressHints addressHints) {
+        return start(options, addressHints, null);
+    }
+
+    private Future<GossipNode> start(
+            GossipNodeOptions options, ClusterManagerAddressHints addressHints, @Nullable MemberStore store) {
         HostResolver quick = host -> names.containsKey(host)
                 ? Future.succeededFuture(names.getOrDefault(host, List.of()).stream()
                         .map(ip -> FakeNetworkRoutes.ip(ip).getAddress())
@@ -449,7 +487,7 @@ class NodeAddressSelectorTest {
                 options,
                 self -> Map.of(),
                 new MachineTransport(memory),
-                null,
+                store,
                 InstantSource.system(),
                 new NodeAddressSelector.Network(resolver, routes),
                 addressHints,

@@ -2,7 +2,6 @@
 package io.gossip.web;
 
 import io.gossip.eventbus.GossipOptions;
-import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
 import io.gossip.eventbus.internal.vertx.VertxMeterRegistry;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.environment.Environment;
@@ -68,7 +67,7 @@ public class GossipWebVerticle extends VerticleBase {
     private @Nullable HttpSettings demanded; // the protections that the options must keep
     private WebSecurityOptions enforced = new WebSecurityOptions();
     private @Nullable WebHttpServer listener;
-    private @Nullable ExclusiveTcpPortClaim claim;
+    private @Nullable SparePortAnnouncement sparePort;
     private @Nullable MeterRegistry registry;
     private @Nullable Supplier<Future<JsonObject>> reloader;
     private Runnable afterLeave = () -> {};
@@ -193,12 +192,7 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> startWith(GossipWebOptions options) {
-        ExclusiveTcpPortClaim portClaim = ExclusiveTcpPortClaim.of(
-                vertx, options.address(), "the HTTP server of '" + options.getAddressPrefix() + "'");
-        return readSettings(options)
-                .compose(read -> startChecked(options))
-                .onFailure(failure -> portClaim.release())
-                .onSuccess(started -> claim = portClaim);
+        return readSettings(options).compose(read -> startChecked(options)).onFailure(failure -> release());
     }
 
     private Future<?> readSettings(GossipWebOptions options) {
@@ -281,9 +275,14 @@ public class GossipWebVerticle extends VerticleBase {
                 new WebApiRuntime.Integration(constraints, served, ofVertx, reloader, afterLeave));
         api = webApi;
         ProcessAccess files = access;
-        if (files != null) {
-            webApi.onNode(() -> files.reportTo(options.getAddressPrefix()));
-        }
+        SparePortAnnouncement spare = new SparePortAnnouncement(vertx, options);
+        sparePort = spare;
+        webApi.onNode(() -> {
+            if (files != null) {
+                files.reportTo(options.getAddressPrefix());
+            }
+            spare.announce(actualPort);
+        });
         WebHttpServer listening =
                 new WebHttpServer(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));
         listener = listening;
@@ -333,6 +332,9 @@ public class GossipWebVerticle extends VerticleBase {
         if (access != null) {
             access.close();
         }
+        if (sparePort != null) {
+            sparePort.withdraw();
+        }
         WebApiRuntime webApi = api;
         HttpServer bound = server;
         Future<Void> apiClosed = webApi == null ? Future.succeededFuture() : webApi.close();
@@ -345,9 +347,8 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private void release() {
-        ExclusiveTcpPortClaim portClaim = claim;
-        if (portClaim != null) {
-            portClaim.release();
+        if (listener != null) {
+            listener.releasePort();
         }
     }
 

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.startup.SparePorts;
 import io.gossip.transport.internal.vertx.UnsharedAddress;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.gossip.web.internal.routing.RequestBodyReader;
@@ -21,6 +24,8 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -39,11 +44,14 @@ final class WebHttpServer {
     // Longer than the longest long poll. It also disconnects clients that stop reading in the middle of a body.
     private static final int IDLE_SECONDS = 90;
 
+    private static final Logger LOG = VertxAwareLoggerFactory.of(WebHttpServer.class);
+
     private final Vertx vertx;
     private final GossipWebOptions options;
     private final BiConsumer<HttpServerRequest, Integer> onInvalidRequest;
     private final @Nullable CertificateReloader tls;
     private final HttpConnectionLimiter connections;
+    private @Nullable ExclusiveTcpPortClaim claim;
 
     /** Creates a server that reports malformed requests and their response status to {@code onInvalidRequest}. */
     WebHttpServer(Vertx vertx, GossipWebOptions options, BiConsumer<HttpServerRequest, Integer> onInvalidRequest) {
@@ -72,6 +80,13 @@ final class WebHttpServer {
                 .compose(pair ->
                         listen(limits().setSsl(true).setUseAlpn(false).setKeyCertOptions(pair.keyCert()), handler))
                 .onSuccess(reload::watch);
+    }
+
+    /** Lets other servers of this Vert.x instance have the port. This method is idempotent. */
+    void releasePort() {
+        if (claim != null) {
+            claim.release();
+        }
     }
 
     /** Reloads the TLS files now, and returns whether they changed. */
@@ -111,6 +126,29 @@ final class WebHttpServer {
     }
 
     private Future<HttpServer> listen(HttpServerOptions serverOptions, Handler<HttpServerRequest> handler) {
+        Future<HttpServer> bound = listen(serverOptions, handler, options.getPort());
+        if (options.hasAddress()) {
+            return bound;
+        }
+        for (int port : SparePorts.from(options.getPort()).skip(1).toArray()) {
+            bound = bound.recover(inUse -> listen(serverOptions, handler, port)
+                    .onSuccess(server -> LOG.log(
+                            Level.INFO,
+                            "The default HTTP port " + options.getPort() + " is in use, so this process has taken "
+                                    + new HostPort(options.getHost(), port) + ". Pass that to commands as --url")));
+        }
+        return bound.recover(last -> Future.failedFuture(new IllegalStateException(
+                "no HTTP port from " + options.getPort() + " on is available; the last failure: " + last.getMessage(),
+                last)));
+    }
+
+    private Future<HttpServer> listen(HttpServerOptions serverOptions, Handler<HttpServerRequest> handler, int port) {
+        HostPort address = new HostPort(options.getHost(), port);
+        try {
+            claim = ExclusiveTcpPortClaim.of(vertx, address, "the HTTP server of '" + options.getAddressPrefix() + "'");
+        } catch (IllegalStateException claimed) {
+            return Future.failedFuture(claimed);
+        }
         RequestHeadBudget heads = new RequestHeadBudget(Environment.of(vertx).maxHeapBytes());
         HttpServer server = vertx.createHttpServer(serverOptions)
                 .connectionHandler(connection -> {
@@ -119,10 +157,13 @@ final class WebHttpServer {
                 })
                 .requestHandler(handler)
                 .invalidRequestHandler(this::rejectInvalid);
-        return UnsharedAddress.of(vertx, options.getHost(), options.getPort())
+        return UnsharedAddress.of(vertx, address.host(), port)
                 .map(this::requireLoopbackIfTrusted)
                 .compose(server::listen)
-                .recover(failure -> Future.failedFuture(cannotListen(failure)));
+                .recover(failure -> {
+                    releasePort();
+                    return Future.failedFuture(cannotListen(address, failure));
+                });
     }
 
     /** A server at {@code localhost} needs no token, so that name must not lead to another interface. */
@@ -136,8 +177,7 @@ final class WebHttpServer {
         return resolved;
     }
 
-    private IllegalStateException cannotListen(Throwable failure) {
-        HostPort address = options.address();
+    private static IllegalStateException cannotListen(HostPort address, Throwable failure) {
         String message = failure instanceof IOException // the native transports throw this too
                 ? "cannot listen for HTTP at " + address
                         + ": the port is in use or needs privileges, or the host is not"

@@ -216,6 +216,20 @@ class ProcessOptionsIT {
                 .hasMessageContaining("GossipOptions.ofProcess()");
     }
 
+    @Test
+    void theDefaultPortGivesWayOnlyWithoutAnAddressAndAnIdentityAlsoThroughJson() {
+        variables.clear();
+        assertThat(options().hasAddress()).isFalse();
+        assertThat(new GossipWebOptions(options().toJson()).hasAddress()).isFalse();
+
+        variables.put("GOSSIP_NODE_ID", "one");
+        assertThat(new GossipWebOptions(options().toJson()).hasAddress()).isTrue();
+
+        variables.clear();
+        variables.put("GOSSIP_LISTEN_ADDR", "127.0.0.1:10000");
+        assertThat(new GossipWebOptions(options().toJson()).hasAddress()).isTrue();
+    }
+
     private GossipWebOptions options() {
         return HttpSettings.read(new ProcessSettings(variables, Properties::new));
     }

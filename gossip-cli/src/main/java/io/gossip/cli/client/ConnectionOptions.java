@@ -108,10 +108,18 @@ public final class ConnectionOptions {
         return " " + name + " " + (Files.isRegularFile(file) ? Commands.argument(file.toString(), "FILE") : "FILE");
     }
 
+    /** {@return whether the option or the variable names a member} */
+    public boolean hasUrl() {
+        return !givenUrl().isEmpty();
+    }
+
+    private String givenUrl() {
+        return url == null ? Objects.requireNonNullElse(variable("GOSSIP_URL"), "") : url.strip();
+    }
+
     private NodeUrl nodeUrl() {
-        String given = url == null ? variable("GOSSIP_URL") : url.strip();
         try {
-            return NodeUrl.parse(given == null || given.isEmpty() ? DEFAULT_URL : given);
+            return NodeUrl.parse(hasUrl() ? givenUrl() : DEFAULT_URL);
         } catch (IllegalArgumentException malformed) {
             throw usageError(urlOptionName() + ": " + malformed.getMessage());
         }

@@ -40,10 +40,18 @@ abstract class AbstractHttpApiCommand implements Callable<Integer> {
      */
     abstract int run(NodeHttpClient node);
 
+    /** {@return whether the command changes whichever member it reaches} */
+    boolean changesUnnamedMember() {
+        return false;
+    }
+
     @Override
     public final Integer call() {
         NodeHttpClient node = connection.connect();
         try {
+            if (changesUnnamedMember() && !connection.hasUrl()) {
+                CopiesOnHost.requireNone(node);
+            }
             return run(node);
         } catch (CommandException failure) {
             String message = String.valueOf(failure.getMessage());

@@ -22,6 +22,11 @@ public final class DeleteKeyCommand extends AbstractHttpApiCommand {
     }
 
     @Override
+    boolean changesUnnamedMember() {
+        return true;
+    }
+
+    @Override
     int run(NodeHttpClient node) {
         NodeHttpClient.Response response =
                 node.send("DELETE", "/api/v1/keys", parameters("key", key, "ttl", ttl ? "true" : null));

@@ -26,6 +26,11 @@ public final class LeaveCommand extends AbstractHttpApiCommand {
     }
 
     @Override
+    boolean changesUnnamedMember() {
+        return expected == null;
+    }
+
+    @Override
     int run(NodeHttpClient node) {
         String self =
                 node.get("/api/v1/node", Map.of()).path("self").path("node_id").asText();

@@ -20,6 +20,11 @@ public final class ReloadCommand extends AbstractHttpApiCommand {
     }
 
     @Override
+    boolean changesUnnamedMember() {
+        return true;
+    }
+
+    @Override
     int run(NodeHttpClient node) {
         NodeHttpClient.Response response = node.send("POST", "/api/v1/reload", Map.of());
         JsonNode applied = response.json().path("applied");

@@ -36,6 +36,11 @@ public final class RemoveMemberCommand extends AbstractHttpApiCommand {
     }
 
     @Override
+    boolean changesUnnamedMember() {
+        return true;
+    }
+
+    @Override
     int run(NodeHttpClient node) {
         NodeHttpClient.Response response =
                 node.send("DELETE", "/api/v1/members", parameters("node_id", nodeId, "generation", generation));

@@ -36,6 +36,11 @@ public final class SetKeyCommand extends AbstractHttpApiCommand {
     }
 
     @Override
+    boolean changesUnnamedMember() {
+        return true;
+    }
+
+    @Override
     int run(NodeHttpClient node) {
         byte[] bytes = value.equals(FROM_INPUT) ? input() : value.getBytes(StandardCharsets.UTF_8);
         Map<String, String> parameters = parameters("key", key, "ttl", ttl ? "true" : null);

@@ -34,8 +34,9 @@ final class ConfigFlagsTest {
     }
 
     @Test
-    void hasTheDefaultsOfTheNode() {
-        assertThat(node()).isEqualTo(new GossipNodeOptions().setSeedNodes(List.of()));
+    void hasTheDefaultsOfTheNodeButNoLocalDiscovery() {
+        assertThat(node())
+                .isEqualTo(new GossipNodeOptions().setSeedNodes(List.of()).setLocalDiscovery(false));
     }
 
     @Test
@@ -134,6 +135,7 @@ final class ConfigFlagsTest {
         assertThat(node)
                 .isEqualTo(new GossipNodeOptions()
                         .setSeedNodes(List.of())
+                        .setLocalDiscovery(false)
                         .setDetector(DetectorRule.REFERENCE)
                         .setPhiThreshold(7.5)
                         .setSamplingWindow(10)

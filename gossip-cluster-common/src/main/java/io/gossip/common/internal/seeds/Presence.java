@@ -5,6 +5,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.table.SeedPorts;
 import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
@@ -45,17 +46,17 @@ public final class Presence {
         return members.others(true).allMatch(Member::isProbablyGone);
     }
 
-    /** {@return the live members with this gossip address} */
+    /** {@return the live members with this gossip address, or else those that have taken over its port} */
     public Stream<NodeIdentity> liveAt(GossipAddress address) {
-        return members.liveAt(address).map(Member::identity);
+        return SeedPorts.liveAt(members, address).map(Member::identity);
     }
 
     public boolean isLiteAt(GossipAddress address) {
-        return members.liveAt(address).anyMatch(Member::isLite);
+        return SeedPorts.liveAt(members, address).anyMatch(Member::isLite);
     }
 
     public boolean isLiveAt(GossipAddress address) {
-        return members.liveAt(address).findAny().isPresent();
+        return liveAt(address).findAny().isPresent();
     }
 
     /** {@return whether a member that gossip still lists had this address, and no live member has it} */

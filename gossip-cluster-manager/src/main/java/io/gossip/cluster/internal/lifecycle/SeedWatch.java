@@ -6,6 +6,7 @@ import io.gossip.common.internal.seeds.Presence;
 import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.StartHold;
 import io.gossip.transport.internal.discovery.SeedLookups;
@@ -13,6 +14,7 @@ import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects the evidence for {@link SeedSilence} while a member is not ready. Confined to the context of the node. */
 final class SeedWatch {
@@ -49,6 +51,13 @@ final class SeedWatch {
                 probe.testPorts(environment, probe.mayBeCutOff(access));
             }
         }
+    }
+
+    /** {@return whether one of these members has a seed address, or has taken over its port} */
+    boolean isAnySeed(ClusterAccess access, Stream<NodeIdentity> members) {
+        List<GossipAddress> seeds = access.seedAddresses();
+        List<NodeIdentity> live = seeds.stream().flatMap(presence::liveAt).toList();
+        return members.anyMatch(member -> seeds.contains(member.gossipAddress()) || live.contains(member));
     }
 
     /**

@@ -17,6 +17,12 @@ public final class ReservedKeys {
     /** The address of a member's HTTP server: {@code host:port}, or {@code https://host:port} with TLS. */
     public static final String HTTP = PREFIX + "http";
 
+    /** The address of an HTTP server whose default port was in use, in the same form. Only the member's own host can reach it. */
+    public static final String HTTP_SPARE = HTTP + "-spare";
+
+    /** The UDP ports of the seeds on its host at which a member answers beside its own address, separated by spaces. */
+    public static final String SEED_PORTS = PREFIX + "seed-ports";
+
     /** The protocol versions that a member supports, as comma-separated numbers. */
     public static final String PROTOCOL = PREFIX + "protocol";
 

@@ -202,7 +202,8 @@ class MemberTest {
     @Test
     void aFailedStartEndsTheProcessAndFailsItsCalls() {
         withCluster((simulation, members) -> {
-            Member second = members.get(0).host().start(new GossipNodeOptions().addSeedNode("members.test:7280"));
+            Host host = members.get(0).host();
+            Member second = host.start(new GossipNodeOptions().setListenAddress(host.gossipAddress()));
 
             simulation.await(second.ended());
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hints from a cluster manager that affect which address its node selects.
  *
- * @param isClusterManager whether the node belongs to a cluster manager, which may use local discovery and logs the start itself
+ * @param isClusterManager whether the node belongs to a cluster manager, which runs local discovery and logs the start itself
  * @param clusterHost the host in Vert.x's {@code EventBusOptions}; null if there is none
  */
 public record ClusterManagerAddressHints(

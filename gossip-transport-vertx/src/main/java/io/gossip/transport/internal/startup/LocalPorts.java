@@ -3,7 +3,6 @@ package io.gossip.transport.internal.startup;
 
 import io.gossip.core.identity.GossipAddress;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** The addresses on the loopback that local discovery uses. All applications of a machine share them. */
 public final class LocalPorts {
@@ -13,7 +12,7 @@ public final class LocalPorts {
     private LocalPorts() {}
 
     private static List<GossipAddress> range(String host) {
-        return IntStream.range(10_000, 10_010)
+        return SparePorts.from(10_000)
                 .mapToObj(port -> GossipAddress.parse(host + ":" + port))
                 .toList();
     }
