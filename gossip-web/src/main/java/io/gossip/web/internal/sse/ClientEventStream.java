@@ -2,7 +2,6 @@
 package io.gossip.web.internal.sse;
 
 import io.gossip.web.internal.rendering.PerResponseWriteThrottle;
-import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -117,13 +116,13 @@ final class ClientEventStream {
         if (entry == null) {
             return false; // the stream is up to date
         }
-        SharedResponseChunks frame = entry.frame();
-        if (frame == null) {
+        SharedEventRingBuffer.Batch batch = log.batchFrom(entry);
+        if (batch == null) {
             requestFrames.accept(next);
             return false;
         }
-        remaining = frame.buffers().iterator();
-        next++;
+        remaining = batch.buffers().iterator();
+        next += batch.events();
         return true;
     }
 }

@@ -5,8 +5,14 @@ import io.gossip.core.state.KeyChange;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
+import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +25,14 @@ final class SharedEventRingBuffer {
     static final int MAX_EVENTS = 8_192;
     private static final int ENTRY_BYTES = 256; // the estimated overhead of an event or change, without its strings
 
+    /** More than one stream writes in a turn, so that the next stream still finds the first of them. */
+    private static final int MAX_BATCHES = 32;
+
+    /** Consecutive encoded events. Several are always in one buffer, so that a stream can end after any write. */
+    record Batch(int events, List<Buffer> buffers) {}
+
     private final long maxBytes;
+    private final Map<Entry, Batch> batches = new HashMap<>();
     private final @Nullable Entry[] ring = new @Nullable Entry[MAX_EVENTS];
     private long generation;
     private long firstSequence = 1;
@@ -33,6 +46,7 @@ final class SharedEventRingBuffer {
     /** Clears the log, which continues after the given sequence number. */
     void restart(long newGeneration, long sequence) {
         Arrays.fill(ring, null);
+        batches.clear();
         bytes = 0;
         generation = newGeneration;
         firstSequence = sequence + 1;
@@ -44,6 +58,7 @@ final class SharedEventRingBuffer {
         if (lastSequence - firstSequence + 1 == MAX_EVENTS) {
             removeFirst();
         }
+        batches.clear();
         Entry entry = new Entry(publication);
         lastSequence = publication.sequence();
         ring[index(lastSequence)] = entry;
@@ -67,6 +82,43 @@ final class SharedEventRingBuffer {
     @Nullable
     Entry at(long sequence) {
         return sequence < firstSequence || sequence > lastSequence ? null : ring[index(sequence)];
+    }
+
+    /**
+     * Joins an event with the encoded events after it that fit into one chunk, because each write is a system call.
+     * Streams at the same position share the result.
+     *
+     * @return null if the event is not encoded yet
+     */
+    @Nullable
+    Batch batchFrom(Entry first) {
+        SharedResponseChunks own = first.frame;
+        Batch known = batches.get(first);
+        if (own == null || known != null) {
+            return known;
+        }
+        List<SharedResponseChunks> following = new ArrayList<>();
+        long length = own.length();
+        for (Entry entry = at(first.sequence + 1); entry != null; entry = at(entry.sequence + 1)) {
+            SharedResponseChunks frame = entry.frame;
+            if (frame == null || length + frame.length() > ChunkedBodyBuilder.CHUNK_BYTES) {
+                break;
+            }
+            following.add(frame);
+            length += frame.length();
+        }
+        if (following.isEmpty()) {
+            return new Batch(1, own.buffers());
+        }
+        Buffer joined = Buffer.buffer((int) length);
+        own.buffers().forEach(joined::appendBuffer);
+        following.forEach(frame -> frame.buffers().forEach(joined::appendBuffer));
+        if (batches.size() == MAX_BATCHES) {
+            batches.clear();
+        }
+        Batch batch = new Batch(1 + following.size(), List.of(joined));
+        batches.put(first, batch);
+        return batch;
     }
 
     /** Returns the unsigned generation of the node that published these events. */
@@ -135,11 +187,6 @@ final class SharedEventRingBuffer {
         /** Returns when the event was added, in milliseconds since the epoch. */
         long timeMillis() {
             return timeMillis;
-        }
-
-        @Nullable
-        SharedResponseChunks frame() {
-            return frame;
         }
 
         private static long estimate(ClusterPublication publication) {

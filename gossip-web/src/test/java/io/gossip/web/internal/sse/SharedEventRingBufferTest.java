@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.state.KeyChange;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.web.FakeNode;
+import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class SharedEventRingBufferTest {
@@ -53,6 +56,46 @@ class SharedEventRingBufferTest {
         assertThat(log.at(11)).isNotNull();
         assertThat(log.holdsAllAfter(10)).isTrue();
         assertThat(log.holdsAllAfter(9)).isFalse();
+    }
+
+    @Test
+    void joinsEncodedEventsIntoOneSharedBufferOfAtMostAChunk() {
+        SharedEventRingBuffer log = new SharedEventRingBuffer(Long.MAX_VALUE);
+        log.restart(7, 0);
+        List<String> frames = List.of("a", "b".repeat(9_000), "c".repeat(9_000), "d", "e".repeat(20_000), "f", "g");
+        for (int sequence = 1; sequence <= frames.size() + 1; sequence++) {
+            log.add(publication(sequence, 0));
+        }
+        for (int at = 0; at < frames.size(); at++) {
+            ChunkedBodyBuilder frame = new ChunkedBodyBuilder();
+            frame.append(frames.get(at));
+            log.setFrame(Objects.requireNonNull(log.at(at + 1)), frame.finish());
+        }
+
+        List<SharedEventRingBuffer.Batch> batches = batches(log);
+
+        assertThat(batches).extracting(SharedEventRingBuffer.Batch::events).containsExactly(2, 2, 1, 2);
+        assertThat(batches).extracting(batch -> batch.buffers().size()).containsExactly(1, 1, 2, 1);
+        assertThat(batches.stream()
+                        .flatMap(batch -> batch.buffers().stream())
+                        .map(Buffer::toString)
+                        .collect(Collectors.joining()))
+                .isEqualTo(String.join("", frames));
+        assertThat(batches(log).get(0)).isSameAs(batches.get(0));
+    }
+
+    /** Reads the log as a stream does, up to the first event that is not encoded. */
+    private static List<SharedEventRingBuffer.Batch> batches(SharedEventRingBuffer log) {
+        List<SharedEventRingBuffer.Batch> all = new ArrayList<>();
+        long next = 1;
+        while (true) {
+            SharedEventRingBuffer.Batch batch = log.batchFrom(Objects.requireNonNull(log.at(next)));
+            if (batch == null) {
+                return all;
+            }
+            all.add(batch);
+            next += batch.events();
+        }
     }
 
     @Test
