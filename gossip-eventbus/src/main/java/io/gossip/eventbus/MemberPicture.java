@@ -11,9 +11,8 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
-import io.gossip.eventbus.internal.discovery.Listing;
 import io.gossip.eventbus.internal.discovery.OfferKey;
-import io.gossip.eventbus.internal.discovery.OfferStatus;
+import io.gossip.eventbus.internal.discovery.OfferStamp;
 import io.gossip.eventbus.internal.discovery.StatesKey;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
@@ -33,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> immutable.
  */
 public final class MemberPicture {
+    static {
+        OfferStamp.install(MemberPicture::offerStamp);
+    }
+
     private final NodeIdentity identity;
     private final MemberState state;
     private final Pause pause;
@@ -41,12 +44,10 @@ public final class MemberPicture {
     private final long maxVersion;
     private final long lastGcVersion;
     private final ImmutableMemberEntryTable keys;
+    private final OfferStamp offerStamp;
 
     // Parsed lazily. Two threads may race, and compute the same result.
     private @Nullable Parsed parsed;
-
-    private volatile @Nullable List<Listing> offers;
-    private volatile @Nullable List<OfferStatus> published;
 
     private record Parsed(Optional<ServiceInfo> service) {}
 
@@ -58,7 +59,7 @@ public final class MemberPicture {
             long maxVersion,
             long lastGcVersion,
             ImmutableMemberEntryTable keys) {
-        this(identity, state, Pause.NONE, since, heartbeat, maxVersion, lastGcVersion, keys);
+        this(identity, state, Pause.NONE, since, heartbeat, maxVersion, lastGcVersion, keys, new OfferStamp());
     }
 
     private MemberPicture(
@@ -69,7 +70,8 @@ public final class MemberPicture {
             long heartbeat,
             long maxVersion,
             long lastGcVersion,
-            ImmutableMemberEntryTable keys) {
+            ImmutableMemberEntryTable keys,
+            OfferStamp offerStamp) {
         this.identity = identity;
         this.state = state;
         this.pause = pause;
@@ -78,6 +80,7 @@ public final class MemberPicture {
         this.maxVersion = maxVersion;
         this.lastGcVersion = lastGcVersion;
         this.keys = keys;
+        this.offerStamp = offerStamp;
     }
 
     static MemberPicture of(MemberSnapshot member, @Nullable Instant since) {
@@ -103,14 +106,28 @@ public final class MemberPicture {
         }
         MemberPicture next =
                 new MemberPicture(identity, newState, Instant.now(), heartbeat, maxVersion, lastGcVersion, keys);
-        next.offers = offers;
-        next.published = published;
         next.parsed = parsed;
         return next;
     }
 
     MemberPicture with(Pause newPause) {
-        return new MemberPicture(identity, state, newPause, since, heartbeat, maxVersion, lastGcVersion, keys);
+        return copy(newPause, heartbeat, new OfferStamp());
+    }
+
+    /** Returns this member for the index to read again. */
+    MemberPicture restamped() {
+        return copy(pause, heartbeat, new OfferStamp());
+    }
+
+    private MemberPicture copy(Pause newPause, long newHeartbeat, OfferStamp stamp) {
+        MemberPicture next =
+                new MemberPicture(identity, state, newPause, since, newHeartbeat, maxVersion, lastGcVersion, keys, stamp);
+        next.parsed = parsed;
+        return next;
+    }
+
+    OfferStamp offerStamp() {
+        return offerStamp;
     }
 
     Pause pause() {
@@ -120,19 +137,29 @@ public final class MemberPicture {
     MemberPicture with(KeysPublication change) {
         List<KeyChange> changes = change.changes();
         ImmutableMemberEntryTable newKeys = (change.reset() ? ImmutableMemberEntryTable.EMPTY : keys).with(changes);
-        MemberPicture next = new MemberPicture(
-                identity, state, pause, since, heartbeat, change.maxVersion(), change.lastGcVersion(), newKeys);
-        if (!change.reset()
-                && changes.stream()
-                        .noneMatch(one ->
-                                one.key().equals(ServiceInfo.KEY) || one.key().startsWith(OfferKey.PREFIX))) {
-            next.offers = offers;
-            next.parsed = parsed;
-            if (changes.stream().noneMatch(one -> one.key().equals(StatesKey.KEY))) {
-                next.published = published;
-            }
+        boolean concernsOffers = change.reset();
+        for (KeyChange one : changes) {
+            concernsOffers |= concernsOffers(one.key());
         }
+        MemberPicture next = new MemberPicture(
+                identity,
+                state,
+                pause,
+                since,
+                heartbeat,
+                change.maxVersion(),
+                change.lastGcVersion(),
+                newKeys,
+                concernsOffers ? new OfferStamp() : offerStamp);
+        next.parsed = concernsOffers ? null : parsed;
         return next;
+    }
+
+    private static boolean concernsOffers(String key) {
+        return key.startsWith(OfferKey.PREFIX)
+                || key.equals(StatesKey.KEY)
+                || key.equals(ServiceInfo.KEY)
+                || key.equals(Zones.KEY);
     }
 
     /** {@return the member's identity} */
@@ -254,24 +281,6 @@ public final class MemberPicture {
         return known.service();
     }
 
-    List<Listing> offers() {
-        List<Listing> known = offers;
-        if (known == null) {
-            known = Listing.of(this);
-            offers = known;
-        }
-        return known;
-    }
-
-    List<OfferStatus> published() {
-        List<OfferStatus> known = published;
-        if (known == null) {
-            known = OfferStatus.published(this, offers());
-            published = known;
-        }
-        return known;
-    }
-
     /** {@return a summary of the member without its keys} */
     public MemberSummary summary() {
         return new MemberSummary(identity, state, service().orElse(null), keyCount(), maxVersion, lastGcVersion);
@@ -299,6 +308,7 @@ public final class MemberPicture {
                 JsonFieldCodec.unsigned(json, "max_version"),
                 JsonFieldCodec.unsigned(json, "last_gc_version"),
                 ImmutableMemberEntryTable.of(
-                        List.copyOf(JsonFieldCodec.array(json, "entries", JsonFieldCodec::entry))));
+                        List.copyOf(JsonFieldCodec.array(json, "entries", JsonFieldCodec::entry))),
+new OfferStamp());
     }
 }

@@ -20,7 +20,7 @@ public record OfferStatus(Listing listing, OfferState state, String reason, bool
     }
 
     /** {@return all offers in a member's keys, regardless of that member's state} A listed offer overrides a stale state. */
-    public static List<OfferStatus> published(MemberPicture member, List<Listing> listed) {
+    static List<OfferStatus> published(MemberPicture member, List<Listing> listed) {
         Stream<OfferStatus> unlisted = member.value(StatesKey.KEY).stream()
                 .flatMap(StatesKey::read)
                 .filter(entry -> member.value(entry.offer().key()).isEmpty())

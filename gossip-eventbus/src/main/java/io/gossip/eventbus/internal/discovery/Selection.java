@@ -30,6 +30,15 @@ public record Selection(List<Map.Entry<String, String>> metadata, List<Long> sha
         return metadata.isEmpty() && shards.isEmpty();
     }
 
+    /** {@return about the number of characters in its conditions} */
+    long length() {
+        long length = (long) Long.BYTES * shards.size();
+        for (Map.Entry<String, String> condition : metadata) {
+            length += condition.getKey().length() + condition.getValue().length();
+        }
+        return length;
+    }
+
     boolean matches(Listing listing) {
         for (long shard : shards) {
             if (shard != listing.provider().service().shard()) {

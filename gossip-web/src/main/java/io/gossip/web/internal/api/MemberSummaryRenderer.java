@@ -8,7 +8,7 @@ import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
-import io.gossip.eventbus.internal.discovery.Listing;
+import io.gossip.eventbus.internal.discovery.OfferStamp;
 import io.gossip.eventbus.internal.discovery.OfferStatus;
 import io.gossip.eventbus.internal.discovery.ProviderIndex;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
@@ -47,8 +47,6 @@ final class MemberSummaryRenderer {
     private final MemberFragmentCache<byte[]> fragments =
             new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
     private final MemberFragmentCache<DataDigest> digests = new MemberFragmentCache<>(MemberSummaryRenderer::digest);
-    private final MemberFragmentCache<List<String>> offers =
-            new MemberFragmentCache<>(MemberSummaryRenderer::offerNames);
 
     /**
      * A filter over members. An empty component matches all members.
@@ -61,24 +59,14 @@ final class MemberSummaryRenderer {
 
     /** Returns a test of the positions in the snapshot's list of members. */
     private IntPredicate matching(Filter filter, ClusterPicture picture) {
-        List<List<String>> offered = filter.service().isPresent() ? offers.of(picture) : List.of();
         return i -> {
             MemberPicture member = picture.members().get(i);
             return filter.state().map(member.state()::equals).orElse(true)
                     && filter.nodeId().map(member.identity().nodeId()::equals).orElse(true)
                     && filter.service()
-                            .map(name -> offered.get(i).contains(name))
+                            .map(name -> OfferStamp.namesOf(member).contains(name))
                             .orElse(true);
         };
-    }
-
-    /** Returns the names of the services that a member offers in any state, including its registered service. */
-    private static List<String> offerNames(MemberPicture member) {
-        return OfferStatus.published(member, Listing.of(member)).stream()
-                .map(OfferStatus::name)
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     /** Renders the members that match a filter. */
@@ -120,7 +108,7 @@ final class MemberSummaryRenderer {
     }
 
     private static JsonObject json(MemberPicture member) {
-        JsonObject json = member.summary().toJson().put("offers", new JsonArray(offerNames(member)));
+        JsonObject json = member.summary().toJson().put("offers", new JsonArray(OfferStamp.namesOf(member)));
         member.since().ifPresent(since -> json.put("since_ms", since.toEpochMilli()));
         member.zone().ifPresent(zone -> json.put("zone", zone));
 
