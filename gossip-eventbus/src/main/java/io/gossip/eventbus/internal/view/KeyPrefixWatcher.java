@@ -139,6 +139,11 @@ final class KeyPrefixWatcher implements Handler<KeyPrefixWatcher.Batch> {
         }
     }
 
+    /** Returns whether keys are missing, so that this watcher needs every batch. */
+    boolean isWaiting() {
+        return open && !missing.isEmpty();
+    }
+
     void close() {
         open = false;
     }

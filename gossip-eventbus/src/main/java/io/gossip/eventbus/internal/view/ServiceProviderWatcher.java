@@ -32,8 +32,9 @@ public final class ServiceProviderWatcher {
     public static Registration start(
             ClusterView view, String type, Selection selection, Handler<? super List<ServiceProvider>> handler) {
         ServiceProviderWatcher watch = new ServiceProviderWatcher(type, selection, handler);
-        Registration registration = view.onChange(watch::check);
-        view.await(picture -> true, Duration.ZERO).onSuccess(watch::check); // the initial call, on the view's context
+        Registration registration = watch.subscribe(view);
+        // The initial call, on the view's context. The snapshot of the future may be outdated by then.
+        view.await(picture -> true, Duration.ZERO).onSuccess(first -> watch.check(view.current()));
         return () -> {
             watch.open = false;
             registration.close();
@@ -45,7 +46,7 @@ public final class ServiceProviderWatcher {
             Future<ClusterView> own, String type, Selection selection, Handler<? super List<ServiceProvider>> handler) {
         ServiceProviderWatcher watch = new ServiceProviderWatcher(type, selection, handler);
         own.onSuccess(view -> {
-            view.onChange(watch::check);
+            watch.subscribe(view);
             watch.check(view.current());
         });
         return () -> {
@@ -56,6 +57,10 @@ public final class ServiceProviderWatcher {
                 own.onSuccess(ClusterView::close);
             }
         };
+    }
+
+    private Registration subscribe(ClusterView view) {
+        return view instanceof DefaultClusterView ours ? ours.onService(type, this::check) : view.onChange(this::check);
     }
 
     private void check(ClusterPicture picture) {

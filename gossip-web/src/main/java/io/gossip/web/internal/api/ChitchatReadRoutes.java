@@ -11,6 +11,7 @@ import io.gossip.web.internal.cluster.CachedNodeQuery;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.DataSelection;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
+import io.gossip.web.internal.cluster.Interest;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.dashboard.DashboardResources;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
@@ -105,7 +106,7 @@ public final class ChitchatReadRoutes {
                 missing -> new CoalescingRenderer<>(
                         vertx, picture -> tag(picture, all), picture -> document(picture, query)));
         if (query.onData()) {
-            reads.respondOnData(context, parameters.waitMillis(), picture -> {
+            reads.respondOnData(context, parameters.waitMillis(), new Interest.Members(), picture -> {
                 reads.requireCompleteView();
                 return new DataSelection(
                         List.of(query, picture), () -> dataTag(picture, query), () -> list.of(picture));

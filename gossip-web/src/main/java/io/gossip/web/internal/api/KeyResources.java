@@ -11,6 +11,7 @@ import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.DataSelection;
+import io.gossip.web.internal.cluster.Interest;
 import io.gossip.web.internal.cluster.KeyWritePreconditions;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.FailureResponder;
@@ -100,7 +101,7 @@ public final class KeyResources {
         if (parameters.get("key").isPresent()) {
             getEntry(context, parameters);
         } else if (parameters.onData()) {
-            reads.respondOnData(context, wait, picture -> {
+            reads.respondOnData(context, wait, new Interest.Keys(nodeId, query.prefix()), picture -> {
                 nodeId.ifPresent(id -> reads.requireCompleteView(picture, id));
                 MemberPicture member = member(picture, nodeId);
                 return new DataSelection(
@@ -137,7 +138,7 @@ public final class KeyResources {
         String key = key(parameters);
         boolean onData = parameters.onData(); // the tag of an entry always depends on its data alone
         Optional<String> nodeId = parameters.get("node_id");
-        reads.respond(context, parameters.waitMillis(), picture -> {
+        reads.respond(context, parameters.waitMillis(), new Interest.Keys(nodeId, key), picture -> {
             if (onData) {
                 nodeId.ifPresent(id -> reads.requireCompleteView(picture, id));
             }

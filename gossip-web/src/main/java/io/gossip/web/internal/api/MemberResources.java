@@ -8,6 +8,7 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.DataSelection;
+import io.gossip.web.internal.cluster.Interest;
 import io.gossip.web.internal.cluster.LocalNodeViewTracker;
 import io.gossip.web.internal.rendering.CoalescingRenderer;
 import io.gossip.web.internal.rendering.EntityTag;
@@ -131,7 +132,7 @@ public final class MemberResources {
                 state(parameters.oneOf("state", STATES)), parameters.get("service"), parameters.get("node_id"));
         ListQuery query = new ListQuery(filter, parameters.onData());
         if (query.onData()) {
-            reads.respondOnData(context, parameters.waitMillis(), picture -> {
+            reads.respondOnData(context, parameters.waitMillis(), new Interest.Members(), picture -> {
                 reads.requireCompleteView();
                 return new DataSelection(
                         List.of(filter, picture),
@@ -151,7 +152,7 @@ public final class MemberResources {
         RequestParameters parameters = RequestParameters.of(context, RequestParameters.WAIT, RequestParameters.ON);
         String nodeId = parameters.required("node_id");
         if (parameters.onData()) {
-            reads.respondOnData(context, parameters.waitMillis(), picture -> {
+            reads.respondOnData(context, parameters.waitMillis(), new Interest.Members(), picture -> {
                 reads.requireCompleteView(picture, nodeId);
                 MemberPicture member = find(picture, nodeId);
                 Supplier<EntityTag> tag =

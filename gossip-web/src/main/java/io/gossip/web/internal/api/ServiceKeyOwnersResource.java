@@ -8,6 +8,7 @@ import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.DataSelection;
+import io.gossip.web.internal.cluster.Interest;
 import io.gossip.web.internal.rendering.DataDigest;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
@@ -48,7 +49,7 @@ public final class ServiceKeyOwnersResource {
         String key = parameters.required("key");
         int limit = parameters.limit(MAX_LIMIT).orElse(1);
         if (parameters.onData()) {
-            reads.respondOnData(context, parameters.waitMillis(), picture -> {
+            reads.respondOnData(context, parameters.waitMillis(), new Interest.Providers(service), picture -> {
                 requireProvider(picture, service);
                 List<Owner> owners = owners(picture, service, key, limit);
                 Supplier<EntityTag> tag =

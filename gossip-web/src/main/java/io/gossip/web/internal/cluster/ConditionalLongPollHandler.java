@@ -3,6 +3,7 @@ package io.gossip.web.internal.cluster;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.internal.discovery.Discovery;
+import io.gossip.eventbus.internal.discovery.ProviderIndex;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.EntityTagCondition;
 import io.gossip.web.internal.rendering.FailureResponder;
@@ -83,6 +84,11 @@ public final class ConditionalLongPollHandler {
         }
     }
 
+    /** Returns the index of the member's own snapshot. A poll with {@link Interest.Offers} must read it here. */
+    public ProviderIndex index() {
+        return longPolls.ownIndex();
+    }
+
     /** Serves a request whose response includes the seed nodes or the protocol version, which are refreshed first. */
     public void respondWithSettings(RoutingContext context, long waitMillis, Selector selector) {
         cluster.refreshSettings()
@@ -96,12 +102,17 @@ public final class ConditionalLongPollHandler {
      * @param selector finds the requested data
      */
     public void respond(RoutingContext context, long waitMillis, Selector selector) {
+        respond(context, waitMillis, new Interest.Anything(), selector);
+    }
+
+    /** Does the same for data that only some changes can alter. */
+    public void respond(RoutingContext context, long waitMillis, Interest interest, Selector selector) {
         Runnable again = () -> respond(context, 0, selector);
         reportingFailure(context, () -> {
             Selected selected = selector.in(cluster.current());
             EntityTag tag = selected.tag();
             if (mustHold(context, waitMillis, tag)) {
-                longPolls.hold(context, waitMillis, () -> isUnchanged(tag, selector), again);
+                longPolls.hold(context, waitMillis, interest, () -> isUnchanged(tag, selector), again);
             } else if (!respondedWithoutBody(context, tag)) {
                 send(context, selected.document().get(), again);
             }
@@ -110,14 +121,14 @@ public final class ConditionalLongPollHandler {
 
     /** Serves a request with {@code on=data}, like {@link #respond}. */
     public void respondOnData(
-            RoutingContext context, long waitMillis, Function<ClusterPicture, DataSelection> selector) {
-        Runnable again = () -> respondOnData(context, 0, selector);
+            RoutingContext context, long waitMillis, Interest interest, Function<ClusterPicture, DataSelection> selector) {
+        Runnable again = () -> respondOnData(context, 0, interest, selector);
         reportingFailure(context, () -> {
             ClusterPicture picture = cluster.current();
             DataSelection selection = selector.apply(picture);
             whenDone(context, dataTags.of(picture, selection), tag -> {
                 if (mustHold(context, waitMillis, tag)) {
-                    new DataPoll(tag, selection, selector).hold(context, waitMillis, again);
+                    new DataPoll(tag, selection, selector).hold(context, waitMillis, interest, again);
                 } else if (!respondedWithoutBody(context, tag)) {
                     ClusterPicture now = cluster.current();
                     DataSelection latest = now.equals(picture) ? selection : selector.apply(now);
@@ -219,8 +230,8 @@ public final class ConditionalLongPollHandler {
             latest = Future.succeededFuture(tag);
         }
 
-        void hold(RoutingContext context, long waitMillis, Runnable respond) {
-            recheck = longPolls.hold(context, waitMillis, this::seemsUnchanged, respond);
+        void hold(RoutingContext context, long waitMillis, Interest interest, Runnable respond) {
+            recheck = longPolls.hold(context, waitMillis, interest, this::seemsUnchanged, respond);
             recheck.run(); // the data may have changed while its tag was computed
         }
 

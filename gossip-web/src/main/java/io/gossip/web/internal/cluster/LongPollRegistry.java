@@ -3,6 +3,7 @@ package io.gossip.web.internal.cluster;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
+import io.gossip.eventbus.internal.discovery.ProviderIndex;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.web.internal.routing.CallerContext;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The pending long polls: requests that wait for a change. Their number is limited, and a poll is dropped as soon as
@@ -24,8 +26,12 @@ public final class LongPollRegistry implements LocalNodeViewListener {
     private final Vertx vertx;
     private int limit;
     private final Set<Poll> pending = new LinkedHashSet<>();
+    private final LocalNodeViewTracker cluster;
+    private final InterestTable<Poll> interests;
 
-    public LongPollRegistry(Vertx vertx, int limit) {
+    public LongPollRegistry(Vertx vertx, int limit, LocalNodeViewTracker cluster, Supplier<ProviderIndex> ownIndex) {
+        this.cluster = cluster;
+        interests = new InterestTable<>(ownIndex);
         this.vertx = vertx;
         this.limit = limit;
     }
@@ -35,16 +41,20 @@ public final class LongPollRegistry implements LocalNodeViewListener {
         limit = max;
     }
 
+    ProviderIndex ownIndex() {
+        return interests.ownIndex();
+    }
+
     /**
      * Suspends a request. Does nothing if the client has already disconnected, because no close event would follow.
      *
      * @param millis the maximum wait time, which must be positive
-     * @param isUnchanged whether the requested data is still the same; evaluated after every change
+     * @param isUnchanged whether the requested data is still the same; evaluated after each change that the interest covers
      * @param respond sends the response; called once after a change or the timeout, unless the client disconnects
      * @return a task that evaluates {@code isUnchanged} again
      * @throws HttpProblemException 503 if the limit has been reached
      */
-    Runnable hold(RoutingContext context, long millis, BooleanSupplier isUnchanged, Runnable respond) {
+    Runnable hold(RoutingContext context, long millis, Interest interest, BooleanSupplier isUnchanged, Runnable respond) {
         if (context.response().closed()) {
             return () -> {};
         }
@@ -55,7 +65,8 @@ public final class LongPollRegistry implements LocalNodeViewListener {
                             + " pending long polls is reached; retry later, omit 'wait', or raise"
                             + " max-held-answers (maxHeldAnswers), which is capped at a quarter of ulimit -n");
         }
-        Poll poll = new Poll(isUnchanged, respond);
+        Poll poll = new Poll(interest, isUnchanged, respond);
+        interests.add(poll, interest, cluster.current());
         pending.add(poll);
         poll.timer = TimerHandleFactory.setTimer(vertx, millis, () -> {
             poll.timedOut = true;
@@ -72,12 +83,23 @@ public final class LongPollRegistry implements LocalNodeViewListener {
 
     @Override
     public void onSnapshot(ClusterPicture picture) {
+        interests.skipTo(picture);
         completeChanged();
     }
 
     @Override
     public void onPublication(ClusterPublication publication) {
-        completeChanged();
+        if (pending.isEmpty()) {
+            return;
+        }
+        ClusterPicture view;
+        try {
+            view = cluster.current();
+        } catch (HttpProblemException unavailable) { // the responses will report it
+            completeChanged();
+            return;
+        }
+        interests.concernedBy(publication, view).forEach(Poll::completeIfDue);
     }
 
     @Override
@@ -96,12 +118,14 @@ public final class LongPollRegistry implements LocalNodeViewListener {
     }
 
     private final class Poll {
+        private final Interest interest;
         private final BooleanSupplier isUnchanged;
         private final Runnable respond;
         private TimerHandle timer = TimerHandle.NONE;
         private boolean timedOut;
 
-        Poll(BooleanSupplier isUnchanged, Runnable respond) {
+        Poll(Interest interest, BooleanSupplier isUnchanged, Runnable respond) {
+            this.interest = interest;
             this.isUnchanged = isUnchanged;
             this.respond = respond;
         }
@@ -114,6 +138,7 @@ public final class LongPollRegistry implements LocalNodeViewListener {
 
         boolean cancel() {
             timer.cancel();
+            interests.remove(this, interest);
             return pending.remove(this);
         }
     }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * A 128-bit digest of a set: the sum of the truncated SHA-256 hashes of its elements. A sum does not depend on how a
@@ -19,17 +20,33 @@ public record DataDigest(long high, long low) {
 
     /** Returns the digest of one element with the given fields. */
     public static DataDigest of(String... fields) {
-        MessageDigest sha;
-        try {
-            sha = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("this Java runtime lacks SHA-256", impossible);
-        }
+        MessageDigest sha = sha256();
         for (String field : fields) {
             byte[] bytes = field.getBytes(StandardCharsets.UTF_8);
             sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.length));
             sha.update(bytes);
         }
+        return finish(sha);
+    }
+
+    /** Returns the digest of an element with one field, whose UTF-8 bytes are given in parts. */
+    public static DataDigest ofText(List<byte[]> parts) {
+        MessageDigest sha = sha256();
+        int length = parts.stream().mapToInt(part -> part.length).sum();
+        sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, length));
+        parts.forEach(sha::update);
+        return finish(sha);
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("this Java runtime lacks SHA-256", impossible);
+        }
+    }
+
+    private static DataDigest finish(MessageDigest sha) {
         ByteBuffer hash = ByteBuffer.wrap(sha.digest());
         return new DataDigest(hash.getLong(), hash.getLong());
     }

@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.web;
+
+import static io.gossip.web.WebFixture.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipService;
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.Offer;
+import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.client.HttpResponse;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks in allocated bytes that long polls of other data add nothing to a change at a real member. */
+class ChangeCostIT {
+    private static final int POLLS = 40;
+
+    private final WebFixture web = new WebFixture();
+    private final ServiceRegistry registry = ServiceRegistry.create(web.vertx);
+    private final GossipService service = GossipService.create(web.vertx, "gossip");
+    private int changes;
+
+    @BeforeEach
+    void start() {
+        GossipNodeOptions node = new GossipNodeOptions().setNodeId("one").setListenAddress("127.0.0.1:0");
+        await(web.vertx.deployVerticle(new GossipVerticle(new GossipOptions().setNode(node))));
+        web.startWebOnly();
+    }
+
+    @AfterEach
+    void close() {
+        web.close();
+    }
+
+    @Test
+    void pollsOfOtherServicesAddNothingToAnOffer() {
+        for (int i = 0; i < POLLS; i++) {
+            await(registry.offer("other" + i, 9_000));
+        }
+        Offer[] offer = {await(registry.offer("changed", 9_000))};
+
+        List<Future<HttpResponse<Buffer>>> others = assertOthersAreFree(
+                "/api/v1/services/changed?format=json", i -> "/api/v1/services/other" + i + "?format=json", () -> {
+                    if (changes++ % 2 == 0) {
+                        await(offer[0].withdraw());
+                    } else {
+                        offer[0] = await(registry.offer("changed", 9_000));
+                    }
+                });
+
+        await(registry.offer("other3", 9_001));
+        assertThat(await(others.get(3)).bodyAsJsonObject().getJsonArray("providers"))
+                .hasSize(2);
+    }
+
+    @Test
+    void pollsOfOtherKeysAddNothingToAWrite() {
+        List<Future<HttpResponse<Buffer>>> others = assertOthersAreFree(
+                "/api/v1/keys?on=data&prefix=changed",
+                i -> "/api/v1/members/one/keys?on=data&prefix=other" + i + ":",
+                () -> await(service.set("changed", "v" + changes++)));
+
+        await(service.set("other3:a", "v"));
+        assertThat(await(others.get(3)).bodyAsJsonObject().getJsonArray("keys")).hasSize(1);
+    }
+
+    private List<Future<HttpResponse<Buffer>>> assertOthersAreFree(
+            String changed, IntFunction<String> other, Runnable change) {
+        long alone = leastBytes(changed, change);
+        List<Future<HttpResponse<Buffer>>> others = new ArrayList<>();
+        for (int i = 0; i < POLLS; i++) {
+            others.add(hold(other.apply(i)));
+        }
+
+        long beside = leastBytes(changed, change);
+
+        System.out.println("ChangeCostIT: " + alone + " bytes alone, " + beside + " beside " + POLLS + " polls");
+        assertThat(beside).isLessThan(alone + POLLS * 500);
+        assertThat(others).noneMatch(Future::isComplete);
+        return others;
+    }
+
+    /** {@return the least that all threads allocate from a change to the response of the poll that it concerns} */
+    private long leastBytes(String uri, Runnable change) {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 20; i++) {
+            Future<HttpResponse<Buffer>> poll = hold(uri);
+            ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+            long[] ids = threads.getAllThreadIds();
+            long[] before = threads.getThreadAllocatedBytes(ids);
+            change.run();
+            assertThat(await(poll).statusCode()).isEqualTo(200);
+            long[] bytes = threads.getThreadAllocatedBytes(ids);
+            Arrays.setAll(bytes, at -> Math.max(0, bytes[at] - before[at])); // a thread may have ended
+            least = Math.min(least, Arrays.stream(bytes).sum());
+        }
+        return least;
+    }
+
+    private Future<HttpResponse<Buffer>> hold(String uri) {
+        String tag = web.get(uri).getHeader("ETag");
+        int before = web.api().pendingLongPolls();
+        Future<HttpResponse<Buffer>> response = web.request(HttpMethod.GET, uri + "&wait=1m")
+                .putHeader("If-None-Match", tag)
+                .send();
+        await("the poll is pending", () -> web.api().pendingLongPolls() == before + 1);
+        return response;
+    }
+}
