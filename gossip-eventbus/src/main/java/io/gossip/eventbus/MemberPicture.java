@@ -114,6 +114,10 @@ public final class MemberPicture {
         return copy(newPause, heartbeat, new OfferStamp());
     }
 
+    MemberPicture withHeartbeat(long newHeartbeat) {
+        return copy(pause, newHeartbeat, offerStamp);
+    }
+
     /** Returns this member for the index to read again. */
     MemberPicture restamped() {
         return copy(pause, heartbeat, new OfferStamp());

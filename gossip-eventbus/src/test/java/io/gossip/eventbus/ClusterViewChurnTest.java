@@ -160,7 +160,7 @@ class ClusterViewChurnTest {
     }
 
     private void compare(List<Recorder> recorders) {
-        ClusterPicture actual = Waiting.result(cluster.service("followed").snapshot());
+        ClusterPicture actual = cluster.engineSnapshot("followed");
         counts.sequences += actual.sequence() - lastSequence(actual);
         last = actual;
         List<String> expected = Samples.describe(actual);

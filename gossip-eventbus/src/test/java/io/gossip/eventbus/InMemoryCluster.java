@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
@@ -9,6 +12,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** A test cluster in one Vert.x instance on an in-memory network. Each member uses its name as its address prefix. */
@@ -65,6 +69,19 @@ final class InMemoryCluster implements AutoCloseable {
 
     GossipService service(String name) {
         return GossipService.create(vertx, name);
+    }
+
+    /** Returns the state of a member's engine, which owes only its sequence number to the publications. */
+    ClusterPicture engineSnapshot(String name) {
+        return onEngine(name, (latest, access) -> latest.refreshed(access.snapshot()));
+    }
+
+    <T> T onEngine(String name, BiFunction<ClusterPicture, ClusterAccess, T> function) {
+        GossipAddresses addresses = new GossipAddresses(name);
+        return Waiting.result(VertxLocalMemberRegistry.node(vertx, addresses)
+                .orElseThrow()
+                .withState(access -> function.apply(
+                        VertxLocalMemberRegistry.latest(vertx, addresses).orElseThrow().picture(), access)));
     }
 
     ClusterView view(String name) {

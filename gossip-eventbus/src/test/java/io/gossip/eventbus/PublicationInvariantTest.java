@@ -3,6 +3,9 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.eventbus.internal.inprocess.SnapshotRefresh;
+import io.gossip.eventbus.internal.snapshot.EntryChunk;
+import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Future;
@@ -50,7 +53,7 @@ class PublicationInvariantTest {
                     cluster.deploy(InMemoryCluster.shortTimeoutOptions("c", 7_003));
                 }
                 attempt(cluster, random);
-                snapshots.add(Waiting.result(cluster.service("a").snapshot()));
+                snapshots.add(cluster.engineSnapshot("a"));
             }
             long last = snapshots.get(OPERATIONS - 1).sequence();
             Waiting.until(() -> followed.containsKey(last), () -> "the view has not reached " + last);
@@ -61,6 +64,32 @@ class PublicationInvariantTest {
             }
             assertThat(resets).as("random seed %d", randomSeed).isEmpty();
         }
+    }
+
+    @Test
+    void aRequestedSnapshotEqualsThatOfTheEngineWithoutCopyingItsKeys() {
+        try (InMemoryCluster cluster = new InMemoryCluster()) {
+            cluster.deploy(InMemoryCluster.options("a", 7_001));
+            cluster.deploy(InMemoryCluster.options("b", 7_002));
+            cluster.awaitAllLive("a", "b");
+            Waiting.result(cluster.service("a").set("key", "value"));
+
+            List<ClusterPicture> both = cluster.onEngine(
+                    "a",
+                    (latest, access) ->
+                            List.of(SnapshotRefresh.of(latest, access), latest.refreshed(access.snapshot())));
+            ClusterPicture first = Waiting.result(cluster.service("a").snapshot());
+            ClusterPicture second = Waiting.result(cluster.service("a").snapshot());
+
+            assertThat(both.get(0).toJson()).isEqualTo(both.get(1).toJson());
+            assertThat(both.get(0).members()).hasSize(2).allMatch(member -> member.heartbeat() > 0);
+            assertThat(firstChunk(second)).isSameAs(firstChunk(first));
+        }
+    }
+
+    private static EntryChunk firstChunk(ClusterPicture picture) {
+        return ImmutableMemberEntryTable.chunksOf(picture.member("a").orElseThrow().entries())
+                .get(0);
     }
 
     private static void attempt(InMemoryCluster cluster, Random random) {

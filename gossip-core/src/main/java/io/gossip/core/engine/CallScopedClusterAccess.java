@@ -12,6 +12,7 @@ import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.table.Copies;
+import io.gossip.core.internal.table.Heartbeats;
 import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.core.state.AppliedDelta;
 import io.gossip.core.state.KeyMutation;
@@ -28,7 +29,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link ClusterAccess} for one function call, at one point in time. */
-final class CallScopedClusterAccess implements ClusterAccess, Copies.Source, SeedReplies.Source {
+final class CallScopedClusterAccess implements ClusterAccess, Copies.Source, Heartbeats, SeedReplies.Source {
     private final MemberLifecycleRegistry members;
     private final LocalStateWriter localState;
     private final GossipRoundRunner rounds;
@@ -148,6 +149,12 @@ final class CallScopedClusterAccess implements ClusterAccess, Copies.Source, See
     public Optional<NodeSnapshot> node(NodeIdentity member) {
         NodeState node = listed(member);
         return node == null ? Optional.empty() : Optional.of(node.snapshot());
+    }
+
+    @Override
+    public long heartbeat(NodeIdentity member) {
+        NodeState node = listed(member);
+        return node == null ? 0 : node.heartbeat();
     }
 
     @Override
