@@ -87,7 +87,11 @@ public final class ImmutableMemberEntryTable {
             List<KeyMutation> chunk =
                     chunks.isEmpty() ? List.of() : chunks.get(at).retire();
             List<KeyMutation> merged = merge(chunk, sorted.subList(from, to));
-            visibleDelta += visibleCount == UNKNOWN ? 0 : visibleCount(merged) - visibleCount(chunk);
+            if (visibleCount != UNKNOWN) {
+                for (KeyChange change : sorted.subList(from, to)) {
+                    visibleDelta += visibleCount(merged, change.key()) - visibleCount(chunk, change.key());
+                }
+            }
             result.addAll(chunks.subList(next, at));
             addChunks(merged, result);
             next = Math.min(at + 1, chunks.size());
@@ -227,6 +231,11 @@ public final class ImmutableMemberEntryTable {
      */
     public static boolean isVisible(KeyMutation entry, boolean reserved) {
         return entry.status() != EntryStatus.TOMBSTONE && (reserved || !ReservedKeys.isReserved(entry.key()));
+    }
+
+    private static int visibleCount(List<KeyMutation> entries, String key) {
+        int at = firstNotBelow(entries, 0, key);
+        return at < entries.size() && entries.get(at).key().equals(key) && isVisible(entries.get(at), false) ? 1 : 0;
     }
 
     private static int visibleCount(List<KeyMutation> entries) {
