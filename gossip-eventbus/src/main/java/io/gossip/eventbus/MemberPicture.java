@@ -124,8 +124,8 @@ public final class MemberPicture {
     }
 
     private MemberPicture copy(Pause newPause, long newHeartbeat, OfferStamp stamp) {
-        MemberPicture next =
-                new MemberPicture(identity, state, newPause, since, newHeartbeat, maxVersion, lastGcVersion, keys, stamp);
+        MemberPicture next = new MemberPicture(
+                identity, state, newPause, since, newHeartbeat, maxVersion, lastGcVersion, keys, stamp);
         next.parsed = parsed;
         return next;
     }
@@ -311,8 +311,7 @@ public final class MemberPicture {
                 JsonFieldCodec.unsigned(json, "heartbeat"),
                 JsonFieldCodec.unsigned(json, "max_version"),
                 JsonFieldCodec.unsigned(json, "last_gc_version"),
-                ImmutableMemberEntryTable.of(
-                        List.copyOf(JsonFieldCodec.array(json, "entries", JsonFieldCodec::entry))),
-new OfferStamp());
+                ImmutableMemberEntryTable.of(List.copyOf(JsonFieldCodec.array(json, "entries", JsonFieldCodec::entry))),
+                new OfferStamp());
     }
 }

@@ -81,7 +81,10 @@ final class InMemoryCluster implements AutoCloseable {
         return Waiting.result(VertxLocalMemberRegistry.node(vertx, addresses)
                 .orElseThrow()
                 .withState(access -> function.apply(
-                        VertxLocalMemberRegistry.latest(vertx, addresses).orElseThrow().picture(), access)));
+                        VertxLocalMemberRegistry.latest(vertx, addresses)
+                                .orElseThrow()
+                                .picture(),
+                        access)));
     }
 
     ClusterView view(String name) {

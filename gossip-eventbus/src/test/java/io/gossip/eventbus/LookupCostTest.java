@@ -40,7 +40,7 @@ class LookupCostTest {
         picture = first;
         return Allocation.perStep(10, step -> {
             picture = picture.after(change.apply(picture, step));
-            picture.owner("s1", "key").orElseThrow();
+            assertThat(picture.owner("s1", "key")).isPresent();
         });
     }
 
@@ -55,8 +55,8 @@ class LookupCostTest {
 
         ProviderIndex first = ProviderIndex.of(backlog.get(0));
 
-        assertThat(backlog).allSatisfy(later -> assertThat(ProviderIndex.of(later))
-                .isSameAs(first));
+        assertThat(backlog)
+                .allSatisfy(later -> assertThat(ProviderIndex.of(later)).isSameAs(first));
     }
 
     @Test
@@ -65,9 +65,9 @@ class LookupCostTest {
         Selection selection = Selection.ALL.where("version", "v0");
 
         long unfiltered = Allocation.perStep(
-                100, step -> index.owner("s1", Selection.ALL, "key").orElseThrow());
+                100, step -> assertThat(index.owner("s1", Selection.ALL, "key")).isPresent());
         long filtered = Allocation.perStep(
-                100, step -> index.owner("s1", selection, "key").orElseThrow());
+                100, step -> assertThat(index.owner("s1", selection, "key")).isPresent());
 
         assertThat(filtered).isLessThan(unfiltered + 200);
     }

@@ -18,11 +18,7 @@ import java.util.stream.Collectors;
 final class OfferModel {
     /** An offer with the state that a reader sees, or {@code hidden}. */
     record Row(
-            MemberPicture owner,
-            ServiceProvider provider,
-            Map<String, String> metadata,
-            boolean isBus,
-            String state) {
+            MemberPicture owner, ServiceProvider provider, Map<String, String> metadata, boolean isBus, String state) {
         String describe() {
             return provider + " " + metadata + " " + state;
         }
@@ -47,7 +43,11 @@ final class OfferModel {
                 JsonObject json = new JsonObject(value);
                 own.add(
                         json.isEmpty()
-                                ? row(member, plain(name, "bus@" + member.identity().gossipAddress()), json, "ready")
+                                ? row(
+                                        member,
+                                        plain(name, "bus@" + member.identity().gossipAddress()),
+                                        json,
+                                        "ready")
                                 : row(member, ServiceInfo.fromJson(json), json, "ready"));
             });
         }
@@ -76,8 +76,8 @@ final class OfferModel {
     }
 
     private Row row(MemberPicture member, ServiceInfo service, JsonObject json, String published) {
-        boolean hasKeys =
-                picture.requiredKeys().stream().allMatch(key -> member.value(key).isPresent());
+        boolean hasKeys = picture.requiredKeys().stream()
+                .allMatch(key -> member.value(key).isPresent());
         String state = published.equals("ready") && !hasKeys ? "starting" : published;
         boolean isInUse = state.equals("ready") || state.equals("failing");
         if (!member.isLive()) {

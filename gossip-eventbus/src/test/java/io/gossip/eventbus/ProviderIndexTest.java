@@ -24,7 +24,8 @@ class ProviderIndexTest {
 
     private static final List<Filter> FILTERS = List.of(
             new Filter(Selection.ALL, row -> true),
-            new Filter(Selection.ALL.where("version", "v1"), row -> row.metadata().containsValue("v1")),
+            new Filter(
+                    Selection.ALL.where("version", "v1"), row -> row.metadata().containsValue("v1")),
             new Filter(Selection.ALL.shard(1), row -> row.provider().service().shard() == 1));
 
     @Test
@@ -95,7 +96,9 @@ class ProviderIndexTest {
         List<ServiceProvider> owners = model.owners(filter.matches(), key, 3);
 
         assertThat(index.listed(name, selection)).isEqualTo(providersOf(servers));
-        assertThat(index.providers(name, selection).stream().map(Provider::paused).toList())
+        assertThat(index.providers(name, selection).stream()
+                        .map(Provider::paused)
+                        .toList())
                 .isEqualTo(servers.stream().map(row -> !running.contains(row)).toList());
         assertThat(index.preferred(name, selection)).isEqualTo(preferred);
         assertThat(index.preferred(providersOf(servers))).isEqualTo(preferred);

@@ -88,7 +88,8 @@ class PublicationInvariantTest {
     }
 
     private static EntryChunk firstChunk(ClusterPicture picture) {
-        return ImmutableMemberEntryTable.chunksOf(picture.member("a").orElseThrow().entries())
+        return ImmutableMemberEntryTable.chunksOf(
+                        picture.member("a").orElseThrow().entries())
                 .get(0);
     }
 

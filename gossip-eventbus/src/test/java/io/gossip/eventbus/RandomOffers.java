@@ -35,7 +35,9 @@ final class RandomOffers {
     }
 
     static JsonObject offer(String name, String address, int version) {
-        return new ServiceInfo(name, false, 0, address).toJson().put("metadata", JsonObject.of("version", "v" + version));
+        return new ServiceInfo(name, false, 0, address)
+                .toJson()
+                .put("metadata", JsonObject.of("version", "v" + version));
     }
 
     ClusterPublication after(ClusterPicture picture) {
@@ -75,7 +77,8 @@ final class RandomOffers {
             case 0, 1 -> change(REQUIRED, "yes");
             case 2 -> change("load", "l" + version);
             case 3 -> change(Zones.KEY, "z" + random.nextInt(2));
-            case 4 -> change(StatesKey.KEY, JsonObject.of(name + "/" + port, state).encode());
+            case 4 ->
+                change(StatesKey.KEY, JsonObject.of(name + "/" + port, state).encode());
             case 5 -> change(ServiceInfo.KEY, offer.encode());
             case 6 -> change(OfferKey.PREFIX + name + "/bus", "{}");
             default -> change(key, random.nextInt(10) == 0 ? "malformed" : offer.encode());

@@ -14,11 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param isLastResort whether its member is paused or its server is busy
  */
 record IndexedOffer(
-        Listing listing,
-        @Nullable OfferStatus shown,
-        boolean isCallable,
-        boolean isLastResort,
-        Optional<String> zone) {
+        Listing listing, @Nullable OfferStatus shown, boolean isCallable, boolean isLastResort, Optional<String> zone) {
     boolean isProvider() {
         return shown != null && shown.state().isProvider();
     }

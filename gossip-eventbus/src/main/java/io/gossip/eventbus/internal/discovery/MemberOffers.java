@@ -36,11 +36,7 @@ final class MemberOffers {
     private final List<Parsed> parsed;
 
     /** Reads a member, and parses only the offers that differ from those in {@code earlier}. */
-    MemberOffers(
-            MemberPicture member,
-            boolean hasRequiredKeys,
-            boolean isReplaced,
-            @Nullable MemberOffers earlier) {
+    MemberOffers(MemberPicture member, boolean hasRequiredKeys, boolean isReplaced, @Nullable MemberOffers earlier) {
         identity = member.identity();
         stamp = OfferStamp.of(member);
         this.isReplaced = isReplaced;

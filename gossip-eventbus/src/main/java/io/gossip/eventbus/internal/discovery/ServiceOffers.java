@@ -65,7 +65,8 @@ final class ServiceOffers {
         }
         BoundedCache<Selection, SelectedProviders> cache = filtered;
         if (cache == null) {
-            // Callers choose the selections. There is room for a shard for each offer, or for six selections of all offers.
+            // Callers choose the selections. There is room for a shard for each offer, or for six selections of all
+            // offers.
             cache = new BoundedCache<>(64 + 6L * all.size());
             filtered = cache;
         }

@@ -60,7 +60,8 @@ public final class Subscribers<T> {
                 topic = byTopic.lowerKey(topic);
             } else {
                 int shared = 0;
-                while (topic.charAt(shared) == key.charAt(shared)) { // the topic is lower, so it differs before either ends
+                while (topic.charAt(shared)
+                        == key.charAt(shared)) { // the topic is lower, so it differs before either ends
                     shared++;
                 }
                 topic = byTopic.floorKey(key.substring(0, shared));

@@ -121,7 +121,10 @@ public final class ConditionalLongPollHandler {
 
     /** Serves a request with {@code on=data}, like {@link #respond}. */
     public void respondOnData(
-            RoutingContext context, long waitMillis, Interest interest, Function<ClusterPicture, DataSelection> selector) {
+            RoutingContext context,
+            long waitMillis,
+            Interest interest,
+            Function<ClusterPicture, DataSelection> selector) {
         Runnable again = () -> respondOnData(context, 0, interest, selector);
         reportingFailure(context, () -> {
             ClusterPicture picture = cluster.current();

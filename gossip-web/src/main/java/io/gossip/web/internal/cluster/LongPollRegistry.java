@@ -54,7 +54,8 @@ public final class LongPollRegistry implements LocalNodeViewListener {
      * @return a task that evaluates {@code isUnchanged} again
      * @throws HttpProblemException 503 if the limit has been reached
      */
-    Runnable hold(RoutingContext context, long millis, Interest interest, BooleanSupplier isUnchanged, Runnable respond) {
+    Runnable hold(
+            RoutingContext context, long millis, Interest interest, BooleanSupplier isUnchanged, Runnable respond) {
         if (context.response().closed()) {
             return () -> {};
         }
