@@ -3,6 +3,7 @@ import com.example.Shop;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.RequestOptions;
 import java.util.UUID;
@@ -15,7 +16,7 @@ public class FullShop extends Shop {
     public Future<?> start() {
         vertx.setPeriodic(500, timer -> vertx.sharedData()
                 .getAsyncMap("vertx-web.sessions")
-                .compose(sessions -> sessions.put(UUID.randomUUID().toString(), new byte[50_000]))
+                .compose(sessions -> sessions.put(UUID.randomUUID().toString(), Buffer.buffer(new byte[50_000])))
                 .onFailure(full -> System.out.println(full.getMessage())));
         absent = ServiceRegistry.create(vertx).balancedClient("absent");
         vertx.setPeriodic(500, timer -> absent.request(new RequestOptions().setURI("/").setTimeout(200)));
