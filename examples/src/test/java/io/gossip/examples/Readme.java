@@ -6,7 +6,6 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.transport.ShutdownHook;
 import io.gossip.web.GossipWebVerticle;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
 /** The blocks that start a process, which {@link ReadmeIT} runs. The argument is {@code manager} or {@code verticles}. */
@@ -24,8 +23,9 @@ final class Readme {
                         event -> System.out.println("live: " + event.body().liveNodes() + ", left: "
                                 + event.body().left() + ", dead: "
                                 + event.body().dead()));
-        Future.all(vertx.deployVerticle(new GossipVerticle()), vertx.deployVerticle(new GossipWebVerticle()))
-                .onSuccess(both -> ShutdownHook.install(vertx)) // from io.gossip.transport: leaves at SIGTERM
+        vertx.deployVerticle(new GossipWebVerticle())
+                .compose(id -> vertx.deployVerticle(new GossipVerticle()))
+                .onSuccess(id -> ShutdownHook.install(vertx)) // from io.gossip.transport: leaves at SIGTERM
                 .onFailure(failure -> {
                     failure.printStackTrace();
                     System.exit(1);
