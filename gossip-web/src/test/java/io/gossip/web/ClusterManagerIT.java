@@ -4,8 +4,6 @@ package io.gossip.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
-import io.gossip.cluster.internal.maps.replication.ReplicationGossipKeys;
-import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.ClusterView;
@@ -21,7 +19,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.AsyncMap;
-import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import java.net.URLEncoder;
@@ -45,6 +42,7 @@ import org.junit.jupiter.api.Test;
 @Tag("smoke")
 class ClusterManagerIT {
     private static final String KEY = "session-4711";
+    private static final String MAP_KEY = "gossip:map/8/sessions/s" + KEY;
     private static final String[] SECRETS = {KEY, "user-4711", "gossip:map/", "gossip:bus/"};
 
     private final Vertx outside = Vertx.vertx();
@@ -207,21 +205,11 @@ class ClusterManagerIT {
             GossipServer observer =
                     WebFixture.await(GossipServer.start(outside, options(node("observer")), new UdpTransport()));
 
-            // Entries travel in gossip keys only while some member needs the fallback, so the observer poses as a
-            // data member without a peer port.
-            Map<String, String> keys = Map.of(
-                    EventBusReservedKeys.NODE,
-                    EventBusReservedKeys.write(new NodeInfo("127.0.0.1", 1, null)),
-                    ReplicationGossipKeys.ENDPOINT_KEY,
-                    ReplicationGossipKeys.endpointValue(0, null),
-                    ReplicationGossipKeys.UNREACHABLE_KEY,
-                    ReplicationGossipKeys.unreachableValue(List.of(member.node().self()), 1 << 20));
-            keys.forEach((key, value) ->
-                    WebFixture.await(observer.node().withState(access -> access.setReserved(key, Optional.of(value)))));
-            WebFixture.await("the entry is in a gossip key", () -> hasMapKey(observer.node()));
+            publish(observer, "user-4711");
+            WebFixture.await("the entry has arrived", () -> hasMapKey(member.node()));
 
-            listen(vertx, member, sessions, exposed);
-            listen(outside, observer, sessions, exposed);
+            listen(vertx, member, member, sessions, exposed);
+            listen(outside, observer, member, sessions, exposed);
         } finally {
             logger.setLevel(null);
             logger.removeHandler(log);
@@ -232,6 +220,11 @@ class ClusterManagerIT {
                 .allSatisfy(text -> assertThat(text).doesNotContain(SECRETS));
     }
 
+    /** Puts a session into a gossip key, as a member of 0.9.0 does while a peer port is blocked. */
+    private static void publish(GossipServer server, String value) {
+        WebFixture.await(server.node().withState(access -> access.setReserved(MAP_KEY, Optional.of(value))));
+    }
+
     private static boolean hasMapKey(GossipNode node) {
         return WebFixture.await(node.snapshot()).members().stream()
                 .flatMap(member -> member.node().entries().stream())
@@ -240,7 +233,7 @@ class ClusterManagerIT {
     }
 
     /** Collects everything that a member exposes while a session is written. */
-    private void listen(Vertx vertx, GossipServer server, AsyncMap<String, String> sessions, Queue<String> exposed) {
+    private void listen(Vertx vertx, GossipServer server, GossipServer writer, AsyncMap<String, String> sessions, Queue<String> exposed) {
         ClusterView view = WebFixture.await(ClusterView.follow(vertx, "gossip"));
         view.onPublication(publication -> exposed.add(publication.toString()));
         view.onKeys("gossip:", event -> exposed.add(event.toString()));
@@ -252,12 +245,13 @@ class ClusterManagerIT {
         WebFixture.await("the member is seen", () -> version(view) > 0);
         long before = version(view);
         WebFixture.await(sessions.put(KEY, "user-4711 again"));
+        publish(writer, "user-4711 at " + server.httpPort());
         WebFixture.await("the write is known", () -> version(view) > before);
         WebFixture.await("the event arrives", () -> events.text().contains("\"max_version\":" + version(view)));
 
         exposed.add(events.text());
         exposed.add(view.current().toJson().encode());
-        String secretKey = URLEncoder.encode("gossip:map/8/sessions/s" + KEY, StandardCharsets.UTF_8);
+        String secretKey = URLEncoder.encode(MAP_KEY, StandardCharsets.UTF_8);
         for (ApiContract.Operation operation : new ApiContract(get(server, "/openapi.json")).operations()) {
             if (operation.httpMethod().equals(HttpMethod.GET)
                     && !operation.path().equals("/api/v1/events")) {

@@ -18,7 +18,7 @@ final class Handover {
     /** An heir confirms only when no write is pending, so a writer that never stops is rejected after this time. */
     private static final long WRITE_GRACE_MILLIS = 5_000;
 
-    /** The wait without progress once the leave is overdue. A member that responds confirms sooner, also through the fallback. */
+    /** The wait without progress once the leave is overdue. A member that responds confirms sooner. */
     private static final long OVERTIME_MILLIS = 3_000;
 
     enum State {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to the context of the node.
  */
 final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor {
-    /** It frees a connection that sends nothing. The replica connects again, and uses the fallback meanwhile. */
+    /** It frees a connection that sends nothing. The replica connects again. */
     private static final long AUTHENTICATION_TIMEOUT_MILLIS = 10_000;
 
     /** Twice the size of a batch. Larger messages have a single large value. */
