@@ -98,9 +98,4 @@ record ConsistentSessions(AsyncMap<?, ?> map, BinaryMap values, LongSupplier wal
     public Future<Void> clear() {
         return map.clear();
     }
-
-    @Override
-    public boolean mayLag() {
-        return false;
-    }
 }

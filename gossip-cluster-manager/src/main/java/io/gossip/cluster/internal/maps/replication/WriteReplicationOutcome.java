@@ -3,9 +3,9 @@ package io.gossip.cluster.internal.maps.replication;
 
 /** The result of a write. */
 public enum WriteReplicationOutcome {
-    /** Every member that is not lagging has the write. */
+    /** A majority has the write, and no other member can read without it. */
     REPLICATED,
-    /** This member has the write, but no other member acknowledged it in time. It may still spread. */
+    /** This member has the write, but no majority acknowledged it in time. It may still spread. */
     TIMED_OUT,
     /** This member has the write, but another member had no capacity for it. */
     REJECTED_BY_PEER

@@ -19,6 +19,11 @@ public final class VersionVector {
 
     private final Map<Long, Long> sequences = new HashMap<>();
 
+    /** For each origin, the value of {@link #changes} after its last change. */
+    private final Map<Long, Long> changedAt = new HashMap<>();
+
+    private long changes;
+
     /** {@return whether the write that made this entry has been seen} */
     public boolean covers(VersionedMapEntry entry) {
         Long seen = sequences.get(entry.origin());
@@ -39,11 +44,37 @@ public final class VersionVector {
 
     /** Records that all writes of an origin up to a sequence have been seen. */
     public void advance(long origin, long sequence) {
-        sequences.merge(origin, sequence, Math::max);
-        if (sequences.size() > MAX_ORIGINS) {
-            sequences.remove(Collections.min(sequences.entrySet(), Map.Entry.comparingByValue())
-                    .getKey());
+        Long key = origin;
+        Long known = sequences.get(key);
+        if (known != null && known >= sequence) {
+            return;
         }
+        sequences.put(key, sequence);
+        changedAt.put(key, ++changes);
+        if (sequences.size() > MAX_ORIGINS) {
+            Long oldest = Collections.min(sequences.entrySet(), Map.Entry.comparingByValue())
+                    .getKey();
+            sequences.remove(oldest);
+            changedAt.remove(oldest);
+        }
+    }
+
+    /** {@return the number of changes so far} */
+    public long changes() {
+        return changes;
+    }
+
+    /** {@return a copy of the sequences that have changed since {@link #changes} had a value} */
+    public Map<Long, Long> changedSince(long earlierChanges) {
+        Map<Long, Long> changed = new HashMap<>();
+        if (earlierChanges < changes) {
+            changedAt.forEach((origin, change) -> {
+                if (change > earlierChanges) {
+                    changed.put(origin, sequences.getOrDefault(origin, 0L));
+                }
+            });
+        }
+        return changed;
     }
 
     /** Records everything that another vector has seen. */

@@ -38,6 +38,8 @@ class ReplicationCodecTest {
                         .map(name -> new VersionedMapEntry(new QualifiedMapKey(name, name), null, 1, -1, 0, 2, 3))
                         .toList()),
                 new ReplicationMessage.Ack(2, true),
+                new ReplicationMessage.Ask(true),
+                new ReplicationMessage.Answer(900, Map.of(-1L, 2L)),
                 new ReplicationMessage.SyncRequest(hashes),
                 new ReplicationMessage.SyncPlan(buckets, Map.of(-1L, 2L, 3L, 4L)),
                 new ReplicationMessage.Fetch(buckets, new long[] {-4, 8}),
@@ -101,6 +103,10 @@ class ReplicationCodecTest {
                         + "00000004" + "0000000000000005" + "0000000000000006" + "0000000000000007");
         assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Floors(new long[] {1, 2}))))
                 .isEqualTo("0e" + "00000002" + "0000000000000001" + "0000000000000002");
+        assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Ask(true))))
+                .isEqualTo("0f01");
+        assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Answer(900, Map.of(1L, 2L)))))
+                .isEqualTo("10" + "00000384" + "00000002" + "0000000000000001" + "0000000000000002");
         assertThat(VALUE.key().bucket()).isEqualTo(1957);
         assertThat(VALUE.fingerprint()).isEqualTo(0x1fa870696fac19caL);
     }

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.core.identity.NodeIdentity;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Another data member that may be serving. The replica keeps the facts current, and {@link ReadLeases} owns the rest. */
+final class Party {
+    enum Contact {
+        /** Gossip or its connection shows that it runs. */
+        LIVE,
+        /** Gossip shows it live, but it has had no connection for some seconds. */
+        BLOCKED,
+        /** Neither shows that it runs, but it may be behind a partition. */
+        DEAD,
+        /** It has left or crashed. */
+        GONE
+    }
+
+    /** The connection to a party. No method calls back before it returns. */
+    interface Link {
+        /** {@return whether this member has pulled from the party, since the link opened and since its own last pause} */
+        boolean isCurrent();
+
+        /** {@return whether the party acknowledged a write on this connection} */
+        boolean hasDelivered(long sequence);
+
+        /** Sends {@link ReplicationMessage.Ask}. */
+        void ask(boolean wantsSeen);
+
+        /** Requires another pull from the party. */
+        void requestSync();
+    }
+
+    /** A question on the current link, with the monotonic time at which it was asked. */
+    record Question(long round, long askedAtMillis) {}
+
+    /** An answer that counts when this member has caught up with it. */
+    record Answer(long leaseMillis, Map<Long, Long> seen) {}
+
+    final NodeIdentity identity;
+    Contact contact = Contact.LIVE;
+    Standing standing = Standing.LEGACY;
+
+    /** Whether the {@link Quorum} has dropped it. Its connection may outlast that, and bring it back. */
+    boolean isDropped;
+
+    /** Whether it is known to have completed its join. This never becomes false again. */
+    boolean isReady;
+
+    /** The running time of its last message, or of its admission. */
+    long heardAtMillis;
+
+    /** The last running time at which it was {@link Contact#BLOCKED}. */
+    long blockedAtMillis;
+
+    /** The party's version vector covers the writes of this member up to this sequence. */
+    long confirmedSequence;
+
+    @Nullable
+    Link link;
+
+    /** At most one is open, so a frozen party is sent one, and a slow one sets its own pace. */
+    @Nullable
+    Question question;
+
+    @Nullable
+    Answer answer;
+
+    long askedRound;
+    long answeredRound;
+
+    /** The monotonic time from which the wait for the writes in {@link #answer} counts. */
+    long lacksSinceMillis;
+
+    /** The end of the lease that this member holds from the party, on the monotonic clock. */
+    long leasedUntilMillis = Long.MIN_VALUE;
+
+    /** The end of the lease that the party holds from this member, on the monotonic clock. It outlasts the link. */
+    long grantedUntilMillis = Long.MIN_VALUE;
+
+    Party(NodeIdentity identity, long nowMillis) {
+        this.identity = identity;
+        this.heardAtMillis = nowMillis;
+    }
+
+    /** Replaces the link. The open question ends with the old one, and the first pull on the new one covers its answer. */
+    void setLink(@Nullable Link current) {
+        link = current;
+        question = null;
+        answer = null;
+        askedRound = answeredRound;
+    }
+
+    /** {@return whether this is a member of 0.9.0 that counts as having answered} It cannot be asked. */
+    boolean isTrusted() {
+        return standing == Standing.LEGACY && link != null && link.isCurrent();
+    }
+
+    boolean hasWrite(long sequence) {
+        return sequence <= confirmedSequence || (link != null && link.hasDelivered(sequence));
+    }
+}

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.cluster.internal.maps.replication;
+
+import io.gossip.cluster.internal.maps.replication.Party.Contact;
+import io.gossip.core.identity.NodeIdentity;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides who counts for a majority. A pure state machine; all times are running time.
+ *
+ * <p>The <i>voters</i> are this member and its ready {@linkplain Party parties}, except those that stand aside. Members do not agree on
+ * that set, but majorities still overlap while their sets differ by one member.
+ *
+ * <p>A party is dropped when it is gone, or after a long partition, in which both sides then work. A pair has no majority without both
+ * members, so it trusts the failure detector. A party that gossip shows live is never dropped.
+ *
+ * <p>Blocked ports can therefore leave every side without a majority for good. Gossip still works then, so the members rank the voters
+ * by their {@link Standing}, and then by age. A member without a majority that cannot reach the first one stands aside, which leaves
+ * the first one's side a majority of the rest. Nobody takes a vote away: each member gives up only its own.
+ */
+final class Quorum {
+    /** The silence after which a dead party is behind a long partition. After an outage of 30 s, gossip needs time to revive it. */
+    static final long PARTITION_MILLIS = 35_000;
+
+    /** The time in which a connected party sends at least two heartbeats. */
+    static final long SILENT_MILLIS = 3_000;
+
+    /** The time after a pause in which a party can report that it has become ready, or that it is back. */
+    static final long NOTICE_MILLIS = 1_000;
+
+    /** Pauses in quick succession prolong the notice only to this length. */
+    private static final long MAX_NOTICE_MILLIS = 3_000;
+
+    private static final Comparator<NodeIdentity> BY_AGE =
+            Comparator.comparingLong(NodeIdentity::generation).thenComparing(Comparator.naturalOrder());
+    private static final Comparator<Party> BY_RANK = Comparator.<Party, Standing>comparing(party -> party.standing)
+            .thenComparing(party -> party.identity, BY_AGE);
+
+    private final Party self;
+    private final Map<NodeIdentity, Party> parties = new LinkedHashMap<>();
+    private boolean isInContact = true;
+    private boolean isNoticeOpen;
+    private long noticeStartMillis;
+    private long noticeEndMillis;
+
+    Quorum(NodeIdentity identity) {
+        self = new Party(identity, 0);
+        self.standing = Standing.LEVEL;
+    }
+
+    /** {@return the party of a member, which is added if it is new} */
+    Party admit(NodeIdentity identity, long nowMillis) {
+        return parties.computeIfAbsent(identity, added -> new Party(added, nowMillis));
+    }
+
+    /** Takes back a party that was dropped. */
+    void readmit(Party party, long nowMillis) {
+        party.isDropped = false;
+        party.heardAtMillis = nowMillis;
+        parties.put(party.identity, party);
+    }
+
+    /** {@return a live view} */
+    Collection<Party> parties() {
+        return parties.values();
+    }
+
+    Standing standing() {
+        return self.standing;
+    }
+
+    /** {@return whether this member and the parties that meet a condition are a majority of the voters} */
+    boolean isMajority(Predicate<Party> condition) {
+        return isMajority(condition, false);
+    }
+
+    /** Like {@link #isMajority(Predicate)}, but shortly after a pause, the parties that may have become voters meanwhile count too. */
+    boolean isMajorityAfterPause(Predicate<Party> condition) {
+        return isMajority(condition, false) && (!isNoticeOpen || isMajority(condition, true));
+    }
+
+    private boolean isMajority(Predicate<Party> condition, boolean countsUnready) {
+        int lead = self.standing == Standing.ASIDE ? 0 : 1;
+        for (Party party : parties.values()) {
+            if (isVoter(party) || (countsUnready && !party.isReady)) {
+                lead += condition.test(party) ? 1 : -1;
+            }
+        }
+        return lead > 0;
+    }
+
+    static boolean isVoter(Party party) {
+        return party.isReady && party.standing != Standing.ASIDE;
+    }
+
+    /** {@return whether a majority was in contact at the last review} The partner in a pair is, until it is dropped or blocked. */
+    boolean isInContact() {
+        return isInContact;
+    }
+
+    boolean isPair() {
+        int ready = 0;
+        for (Party party : parties.values()) {
+            ready += party.isReady ? 1 : 0;
+        }
+        return ready == 1;
+    }
+
+    /** {@return whether a pause has ended so recently that members which were dead or joining before it may be serving} */
+    boolean isNoticeOpen() {
+        return isNoticeOpen;
+    }
+
+    /** Records the end of a pause, and the members that were dead before it but may be running. */
+    void resumed(List<NodeIdentity> silent, long nowMillis) {
+        silent.forEach(identity -> admit(identity, nowMillis));
+        noticeStartMillis = isNoticeOpen ? noticeStartMillis : nowMillis;
+        noticeEndMillis = Math.min(nowMillis + NOTICE_MILLIS, noticeStartMillis + MAX_NOTICE_MILLIS);
+        isNoticeOpen = true;
+    }
+
+    /**
+     * Draws the conclusions from the parties' facts.
+     *
+     * @param completedSequence the latest write of this member that has succeeded
+     * @return whether a party was dropped
+     */
+    boolean review(long completedSequence, long nowMillis) {
+        isNoticeOpen &= nowMillis < noticeEndMillis;
+        boolean wasPair = isPair();
+        parties.values().forEach(party -> party.isDropped = hasParted(party, wasPair, nowMillis));
+        boolean hasDropped = parties.values().removeIf(party -> party.isDropped);
+        boolean isAhead = false;
+        for (Party party : parties.values()) {
+            if (party.contact == Contact.BLOCKED) {
+                party.blockedAtMillis = nowMillis;
+                isAhead |= party.isReady && party.confirmedSequence < completedSequence;
+            }
+        }
+        if (self.standing != Standing.ASIDE) {
+            self.standing = isAhead ? Standing.AHEAD : Standing.LEVEL;
+        } else if (parties.values().stream().noneMatch(Quorum::isVoter) && isOldest()) {
+            takeVote(); // the side that served has ended
+        }
+        boolean isPair = isPair();
+        isInContact = isMajority(party ->
+                party.contact != Contact.BLOCKED && (isPair || nowMillis - party.heardAtMillis < SILENT_MILLIS));
+        if (!isInContact && isFirstVoterBlocked()) {
+            self.standing = Standing.ASIDE;
+        }
+        return hasDropped;
+    }
+
+    private boolean hasParted(Party party, boolean isPair, long nowMillis) {
+        return switch (party.contact) {
+            case LIVE, BLOCKED -> false;
+            case GONE -> true;
+            case DEAD ->
+                party.isReady
+                        ? isPair || nowMillis - Math.max(party.heardAtMillis, party.blockedAtMillis) >= PARTITION_MILLIS
+                        : !isNoticeOpen;
+        };
+    }
+
+    private boolean isOldest() {
+        return parties.values().stream()
+                .noneMatch(party -> party.isReady && BY_AGE.compare(party.identity, self.identity) < 0);
+    }
+
+    private boolean isFirstVoterBlocked() {
+        return Stream.concat(Stream.of(self), parties.values().stream().filter(Quorum::isVoter))
+                .min(BY_RANK)
+                .filter(first -> first.contact == Contact.BLOCKED)
+                .isPresent();
+    }
+
+    /** Ends standing aside. This member must have caught up with a majority of the voters, if there are any. */
+    void takeVote() {
+        self.standing = Standing.LEVEL;
+    }
+}
