@@ -10,7 +10,6 @@ import io.gossip.explorer.check.Verdict;
 import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Hold;
-import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.Scenario;
@@ -127,67 +126,22 @@ class ExemptionScenarioTest {
                 .matches(event -> event.time() > history.lives.get(1).ended + 2_000);
     }
 
-    /** A known limit of the gossip fallback. Member 2 has a working link, but fetches only one datagram in each round trip. */
+    /** A known limit of the maps. */
     @Test
-    void withSmallDatagramsRegistrationsStayBehindTheEntriesOfTheFallback() {
-        Scenario scenario = fallbackOnADelayedLink(2);
+    void readsAreStaleOnlyInALongPartitionOrInAPair() {
+        excused(isolated(3, 60_000), Checker.DURABILITY, Reason.LONG_PARTITION);
+        excused(isolated(2, 25_000), Checker.DURABILITY, Reason.PAIR);
 
-        Outcome outcome = excused(scenario.with(Trait.SMALL_DATAGRAMS), Checker.EVENT_BUS, Reason.BEHIND_FALLBACK);
-
-        assertThat(outcome.history().probes)
-                .flatMap(Probe::problems)
-                .contains("gossip_fallback", "unconfirmed_registrations");
-        passes(scenario, Checker.EVENT_BUS);
+        assertThat(passes(isolated(3, 30_000), Checker.DURABILITY).exemptions())
+                .doesNotContain(Reason.LONG_PARTITION, Reason.PAIR);
     }
 
-    /** The same limit. When the delay ends, member 2 still lacks hundreds of versions, and these runs send before it has fetched them. */
-    @ParameterizedTest
-    @ValueSource(longs = {7, 10, 11})
-    void theBacklogOfTheFallbackOutlastsTheDelay(long randomSeed) {
-        excused(
-                fallbackOnADelayedLink(randomSeed).with(Trait.SMALL_DATAGRAMS),
-                Checker.EVENT_BUS,
-                Reason.BEHIND_FALLBACK);
-    }
-
-    private static Scenario fallbackOnADelayedLink(long randomSeed) {
-        Scenario scenario = Scenario.of(randomSeed, 3, Seeds.ALL)
-                .withoutConsistentData()
-                .with(Trait.FULL_WORKLOAD)
-                .startAll()
-                .fill(1, 300)
-                .delay(2, 45, 40_000)
-                .cut(1, 3, 40_000)
-                .sleep(16_000);
-        for (int i = 0; i < 15; i++) {
-            scenario = scenario.delay(3, 1, 500).sleep(1_000); // each event raises the clients' rate
-        }
-        return scenario;
-    }
-
-    /** A known limit of the gossip fallback. It begins between members 1 and 2 while their writes wait for a copy at member 3. */
-    @Test
-    void aRemovalThatIsPendingWhenTheFallbackBeginsIsNotPublished() {
-        Scenario scenario = Scenario.of(1, 5, Seeds.ALL)
+    private static Scenario isolated(int members, long millis) {
+        return Scenario.of(1, members, Seeds.ALL)
                 .withoutConsistentData()
                 .startAll()
-                .sleep(2_000)
-                .split(3, 28_000)
-                .blockPeerPort(1, 28_000)
-                .blockPeerPort(2, 28_000)
-                .sleep(8_000)
-                .blockPeerPort(3, 20_000);
-        for (int i = 0; i < 6; i++) {
-            scenario = scenario.delay(3, 1, 500).sleep(1_000); // each event raises the clients' rate
-        }
-
-        // It takes the removal of a session that only members 4 and 5 have, so that no stale value is published.
-        assertThat(LongStream.rangeClosed(1, 20)
-                        .mapToObj(scenario::withRandomSeed)
-                        .map(run -> passes(run, Checker.READ_YOUR_WRITES).verdict(Checker.READ_YOUR_WRITES))
-                        .flatMap(verdict -> verdict.forgiven().keySet().stream())
-                        .anyMatch(pardon -> pardon.reason() == Reason.REMOVED_BEFORE_FALLBACK))
-                .isTrue();
+                .sleep(5_000)
+                .isolate(2, millis);
     }
 
     /** A known limit of suspended machines. */

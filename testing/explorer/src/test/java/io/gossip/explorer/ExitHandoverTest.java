@@ -8,7 +8,6 @@ import io.gossip.cluster.internal.lifecycle.ExitHandover;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.junit.internal.simulation.Member;
-import io.gossip.junit.internal.simulation.Port;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Lock;
 import java.util.ArrayList;
@@ -160,17 +159,12 @@ class ExitHandoverTest {
         });
     }
 
-    @ParameterizedTest(name = "through the fallback: {0}")
-    @ValueSource(booleans = {false, true})
-    void theExitWaitsUntilAnHeirHasTheEntries(boolean isPeerPortBlocked) {
+    @Test
+    void theExitWaitsUntilAnHeirHasTheEntries() {
         Fleet.run(1, fleet -> {
             fleet.options.setExpectedMembers(null);
             fleet.start(2, 0);
             Member exiting = fleet.data.get(0);
-            if (isPeerPortBlocked) {
-                fleet.data.forEach(member -> member.host().block(Port.PEER));
-                fleet.simulation.sleep(ofSeconds(40));
-            }
             fleet.simulation.network().partition(List.of(exiting.host())).endAfter(ofSeconds(30));
             fleet.simulation.sleep(ofSeconds(20));
             fleet.put(exiting, Fleet.SESSIONS, "alice");

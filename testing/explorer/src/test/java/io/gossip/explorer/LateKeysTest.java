@@ -5,20 +5,16 @@ import static io.gossip.explorer.Expect.passes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.cluster.internal.status.ServingMembers;
 import io.gossip.common.internal.keys.EventBusReservedKeys;
-import io.gossip.common.status.ClusterManagerStatus.Kind;
+import io.gossip.common.internal.status.Health;
 import io.gossip.core.engine.ClusterAccess;
-import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.keys.ReservedKeys;
-import io.gossip.core.state.KeyMutation;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.Fault;
-import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
@@ -193,7 +189,7 @@ class LateKeysTest {
         });
     }
 
-    /** A member writes its event bus address at the end of its join, and so after what it has published in the gossip fallback. */
+    /** A member writes its event bus address at the end of its join, and so after the keys that it has set until then. */
     @Test
     void mapsAreReplicatedWhileTheEventBusAddressIsQueuedBehindOtherKeys() {
         Fleet.run(1, fleet -> {
@@ -241,93 +237,11 @@ class LateKeysTest {
             suspend.end();
             fleet.simulation.sleep(Duration.ofMillis(500));
 
-            assertThat(fleet.problems(sleeper)).contains(Kind.LAGGING_MEMBERS);
+            assertThat(Health.managerSummary(requireNonNull(sleeper.node()))
+                            .orElseThrow()
+                            .laggingMembers())
+                    .containsExactly(host.toString());
         });
-    }
-
-    /** It can become ready with what was published before. */
-    @ParameterizedTest
-    @CsvSource({"4000, false", "5000, true"})
-    void aJoinerThatConnectsDuringTheFallbackLagsUntilWritesWaitForIt(long blockMillis, boolean isReadyAtItsHello) {
-        Fleet.run(1, fleet -> {
-            Member joining = joinUntilTheFallbackEnds(fleet, blockMillis);
-            Member writer = fleet.data.get(0);
-
-            assertThat(joining.ready().isComplete()).isEqualTo(isReadyAtItsHello);
-            assertThat(fleet.problems(writer)).contains(Kind.LAGGING_MEMBERS);
-
-            fleet.simulation.await(joining.ready());
-            fleet.simulation.await(() -> fleet.problems(writer).isEmpty());
-        });
-    }
-
-    /** The key that shows the end of its join is queued behind others, so the writer still takes it for joining. */
-    @Test
-    void aJoinerThatNeedsTheFallbackAgainLagsUntilItHasTheMissedWrite() {
-        Fleet.run(1, fleet -> {
-            fleet.options.setMaxDatagramBytes(1_232);
-            Member joining = joinUntilTheFallbackEnds(fleet, 4_000);
-            Member writer = fleet.data.get(0);
-            GossipNode node = requireNonNull(joining.node());
-            fleet.simulation.await(node.withState(access -> {
-                fill(access, 10_000);
-                return true;
-            }));
-            writer.host().block(Port.PEER);
-            joining.host().block(Port.PEER);
-            fleet.put(writer, Fleet.SESSIONS, "missed");
-            fleet.simulation.network().connections(joining.host()).stream()
-                    .filter(connection -> connection.leadsTo(Port.PEER))
-                    .forEach(Connection::reset);
-            fleet.simulation.await(joining.ready());
-            assertThat(fleet.size(joining, Fleet.SESSIONS)).isZero();
-            assertThat(fleet.problems(writer)).contains(Kind.LAGGING_MEMBERS);
-
-            fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.LAGGING_MEMBERS));
-
-            assertThat(fleet.size(joining, Fleet.SESSIONS)).isOne();
-            assertThat(NodeInternals.of(requireNonNull(writer.node())).members().others(true))
-                    .singleElement()
-                    .matches(member -> !ServingMembers.isReady(member), "seems to be joining");
-        });
-    }
-
-    /** The writer cannot tell it from one that has joined over TCP, and whose later keys are queued. */
-    @Test
-    void aJoinerThatNeedsTheFallbackLagsUntilItHasTheEntries() {
-        Fleet.run(1, fleet -> {
-            fleet.start(1, 0);
-            Member writer = fleet.data.get(0);
-            fleet.put(writer, Fleet.SESSIONS, "older");
-            Member joining = joinUntilTheFallbackBegins(fleet, Duration.ofDays(1));
-
-            fleet.simulation.await(() -> !fleet.problems(writer).contains(Kind.LAGGING_MEMBERS));
-
-            NodeIdentity owner = requireNonNull(writer.node()).self();
-            List<KeyMutation> entries = fleet.simulation.await(
-                    requireNonNull(joining.node()).withState(access -> access.keys(owner, ReservedKeys.MAPS)));
-            assertThat(entries).singleElement().matches(entry -> entry.key().endsWith("older"));
-        });
-    }
-
-    /** {@return a second member, whose peer port was blocked at first} */
-    private static Member joinUntilTheFallbackEnds(Fleet fleet, long blockMillis) {
-        fleet.start(1, 0);
-        Member joining = joinUntilTheFallbackBegins(fleet, Duration.ofMillis(blockMillis));
-        fleet.simulation.await(() -> !fleet.problems(fleet.data.get(0)).contains(Kind.GOSSIP_FALLBACK));
-        return joining;
-    }
-
-    /** {@return a second member} The peer ports of both are blocked for a time. */
-    private static Member joinUntilTheFallbackBegins(Fleet fleet, Duration block) {
-        Member writer = fleet.data.get(0);
-        Host host = fleet.newHost("data");
-        List<Fault> blocks = List.of(writer.host().block(Port.PEER), host.block(Port.PEER));
-        fleet.simulation.after(block, () -> blocks.forEach(Fault::end));
-        fleet.simulation.network().delay(writer.host(), Duration.ofMillis(500));
-        Member joining = fleet.launch(host);
-        fleet.simulation.await(() -> fleet.problems(writer).contains(Kind.GOSSIP_FALLBACK));
-        return joining;
     }
 
     /** In the last case, a member connects while a part of its keys is still missing. */

@@ -322,11 +322,9 @@ class LeaveTest {
         });
     }
 
-    /** Two members in the fallback have a session, and leave. The third lacks it, and returns 3 s later. */
+    /** Two members have a session, and leave. The third lacks it, and returns 3 s later. */
     private static void assertTheThirdInherits(Simulation simulation, BiFunction<Member, Member, Future<?>> leave) {
         List<Member> members = cluster(simulation, 3, new GossipNodeOptions());
-        members.forEach(member -> member.host().block(Port.PEER));
-        simulation.sleep(ofSeconds(40));
         Fault partition = isolate(simulation, members.get(2));
         simulation.sleep(ofSeconds(20));
         simulation.await(logIn(members.get(0)));
@@ -339,7 +337,7 @@ class LeaveTest {
     }
 
     @Test
-    void twoMembersInTheFallbackDoNotHandOverToEachOther() {
+    void twoLeavingMembersDoNotHandOverToEachOther() {
         Simulation.run(
                 1,
                 simulation -> assertTheThirdInherits(simulation, (first, second) -> {
@@ -349,7 +347,7 @@ class LeaveTest {
     }
 
     @Test
-    void aReaderThatAcknowledgesAndGoesWithoutAnAnnouncementIsNoHeir() {
+    void aMemberThatAcknowledgesAndGoesWithoutAnAnnouncementIsNoHeir() {
         Simulation.run(
                 1,
                 simulation -> assertTheThirdInherits(simulation, (first, second) -> {

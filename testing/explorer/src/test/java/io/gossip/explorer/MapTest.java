@@ -414,47 +414,17 @@ class MapTest {
         });
     }
 
-    /** The confirmation of the handover is under way when the link fails in the other direction. */
-    @ParameterizedTest(name = "after {0} ms")
-    @ValueSource(ints = {250, 450})
-    void aHandoverThroughTheFallbackCoversEveryAcknowledgedWrite(int cutMillis) {
-        Simulation.run(1, simulation -> {
-            List<Member> members = cluster(simulation, 2, options -> options);
-            Member leaving = members.get(0);
-            Member heir = members.get(1);
-            members.forEach(member -> member.host().block(Port.PEER));
-            simulation.sleep(ofSeconds(40));
-            AsyncMap<String, String> sessions = simulation.await(call(leaving, Future::succeededFuture));
-            simulation.await(call(leaving, map -> map.put("first", "value")));
-            simulation.network().delay(heir.host(), ofMillis(300));
-            call(leaving, map -> map.put("before", "value"));
-            simulation.sleep(ofMillis(1));
-
-            Future<Void> left = leave(leaving);
-            simulation.sleep(ofMillis(cutMillis));
-            simulation.network().cut(leaving.host(), heir.host());
-            List<String> acknowledged = keepWriting(simulation, leaving, sessions);
-
-            assertThat(left.succeeded()).isTrue();
-            acknowledged.add("before");
-            assertThat(simulation.<Set<String>>await(call(heir, AsyncMap::keys)))
-                    .containsAll(acknowledged);
-        });
-    }
-
-    /** {@return two members in the fallback, of which the second has a limit of 1 MiB} */
+    /** {@return two members, of which the second has a limit of 1 MiB} */
     private static List<Member> largeAndSmall(Simulation simulation) {
         Member large = cluster(simulation, 1, options -> options).get(0);
         Member small = start(simulation.addHost("small"), options -> options.setMaxMapBytes(1L << 20));
         simulation.await(small.ready());
-        large.host().block(Port.PEER);
-        small.host().block(Port.PEER);
-        simulation.sleep(ofSeconds(40));
+        simulation.sleep(ofSeconds(10));
         return List.of(large, small);
     }
 
     @Test
-    void theSmallestLimitAppliesInTheFallbackToo() {
+    void theSmallestLimitAppliesToAllMembers() {
         Simulation.run(1, simulation -> {
             List<Member> members = largeAndSmall(simulation);
             List<String> acknowledged = new ArrayList<>();
@@ -471,7 +441,7 @@ class MapTest {
     }
 
     @Test
-    void aHandoverThroughTheFallbackFailsIfTheOtherMemberCannotHoldTheEntries() {
+    void aHandoverFailsIfTheOtherMemberCannotHoldTheEntries() {
         Simulation.run(1, simulation -> {
             List<Member> members = largeAndSmall(simulation);
             Member large = members.get(0);
@@ -489,7 +459,7 @@ class MapTest {
     }
 
     @Test
-    void aHandoverThroughTheFallbackIncludesAWriteThatAPauseHasDelayed() {
+    void aHandoverIncludesAWriteThatAPauseHasDelayed() {
         Simulation.run(1, simulation -> {
             List<Member> members = largeAndSmall(simulation);
             Member leaving = members.get(0);
@@ -559,27 +529,6 @@ class MapTest {
             simulation.sleep(ofSeconds(1));
 
             simulation.await(call(plain, map -> map.put("key", "value")));
-        });
-    }
-
-    @Test
-    void theFallbackOfALeavingMemberEndsWhenAPeerHasTakenItsEntries() {
-        Simulation.run(1, simulation -> {
-            List<Member> members = cluster(simulation, 3, options -> options);
-            Member leaving = members.get(0);
-            Member blocked = members.get(2);
-            simulation.await(call(leaving, map -> forKeys(10_000, map::remove)));
-            leaving.host().block(Port.PEER);
-            blocked.host().block(Port.PEER);
-            simulation.sleep(ofSeconds(40));
-            assertThat(problems(leaving)).contains(Kind.GOSSIP_FALLBACK);
-            blocked.pause();
-
-            simulation.await(leave(leaving));
-            simulation.sleep(ofSeconds(1));
-
-            assertThat(simulation.timeline().entries())
-                    .noneMatch(entry -> entry.text().contains("Failed to update"));
         });
     }
 

@@ -14,7 +14,6 @@ import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
-import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
@@ -36,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Cases of the maps whose result depends on a timeout. {@code MapReplicationRuntimeIT}, {@code FallbackIT} and {@code LeavingIT} run
+ * Cases of the maps whose result depends on a timeout. {@code MapReplicationRuntimeIT} and {@code LeavingIT} run
  * them on real sockets too, where they must allow for a machine that stalls.
  */
 class MapTimingTest {
@@ -54,10 +53,7 @@ class MapTimingTest {
         }
 
         Member start(String name) {
-            return start(simulation.addHost(name));
-        }
-
-        Member start(Host host) {
+            Host host = simulation.addHost(name);
             Member member = host.start(new GossipNodeOptions(options)
                     .setNodeId(host.toString())
                     .setListenAddress(host.gossipAddress())
@@ -92,17 +88,6 @@ class MapTimingTest {
         void remove(Member writer, int session) {
             simulation.await(call(writer, map -> map.remove(session)));
             expected.remove(session);
-        }
-
-        /** Each member overwrites one session, removes one and creates one. No two rounds change the same. */
-        void act(int round) {
-            int session = 10 * round;
-            for (Member member : members) {
-                simulation.await(put(member, ++session, 1_000));
-                remove(member, ++session);
-                simulation.await(put(member, -session, 1_000));
-            }
-            members.forEach(this::assertAllAt);
         }
 
         void assertAllAt(Member member) {
@@ -182,39 +167,6 @@ class MapTimingTest {
             pause.endAfter(ofMillis(10));
 
             assertThat(simulation.await(read)).isNull();
-        });
-    }
-
-    @Test
-    @Tag("slow")
-    void keepsSessionsWithDefaultSettingsWhileThePeerPortIsBlocked() {
-        Simulation.run(1, simulation -> {
-            List<Host> hosts = IntStream.range(0, 6)
-                    .mapToObj(i -> simulation.addHost("m" + i))
-                    .toList();
-            List<Fault> firewall =
-                    hosts.stream().map(host -> host.block(Port.PEER)).toList();
-            Sessions sessions = new Sessions(simulation);
-            hosts.subList(0, 3).forEach(sessions::start);
-            sessions.fill(sessions.members, 5_000);
-
-            for (int i = 0; i < 3; i++) {
-                sessions.assertAllAt(sessions.start(hosts.get(3 + i)));
-                sessions.act(2 * i);
-                for (Member member : sessions.members) {
-                    Future<Void> large = sessions.put(member, 5_000, 100_000);
-                    simulation.await(large::isComplete);
-                    assertThat(large.failed()).as("too large for a datagram").isTrue();
-                }
-                simulation.await(sessions.members.remove(0).stop());
-                sessions.act(2 * i + 1);
-            }
-
-            firewall.forEach(Fault::end);
-            simulation.await(() -> sessions.members.stream()
-                    .allMatch(member -> status(member).problems().isEmpty()));
-            simulation.await(sessions.put(sessions.members.get(0), 5_000, 100_000));
-            sessions.members.forEach(sessions::assertAllAt);
         });
     }
 

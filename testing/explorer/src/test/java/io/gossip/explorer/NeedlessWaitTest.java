@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
-import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
@@ -47,13 +46,6 @@ class NeedlessWaitTest {
 
     private static List<Member> pair(Simulation simulation) {
         return cluster(simulation, 2, new GossipNodeOptions());
-    }
-
-    private static List<Member> pairInFallback(Simulation simulation) {
-        List<Member> members = pair(simulation);
-        members.forEach(member -> member.host().block(Port.PEER));
-        simulation.sleep(ofSeconds(40));
-        return members;
     }
 
     private static <T extends @Nullable Object> Future<T> call(
@@ -160,26 +152,6 @@ class NeedlessWaitTest {
         });
     }
 
-    @Test
-    void aRegistrationPassesEntriesOfTheFallbackThatEachFillADatagram() {
-        Simulation.run(1, simulation -> {
-            GossipNodeOptions options =
-                    new GossipNodeOptions().setMaxDatagramBytes(1_232).setProtocolVersion(ProtocolChoice.V0);
-            List<Member> members = cluster(simulation, 2, options);
-            Member owner = members.get(0);
-            simulation.await(Future.all(IntStream.range(0, 600)
-                    .mapToObj(i -> call(owner, map -> map.put("session-" + i, "x".repeat(1_000))))
-                    .toList()));
-            members.forEach(member -> member.host().block(Port.PEER));
-            while (!problems(simulation, owner).contains(Kind.GOSSIP_FALLBACK)) {
-                simulation.sleep(ofMillis(100));
-            }
-            simulation.sleep(ofMillis(300));
-
-            within(simulation, ofSeconds(2), register(owner, "new"));
-        });
-    }
-
     private static Future<MessageConsumer<String>> register(Member member, String address) {
         return member.call(vertx -> {
             MessageConsumer<String> consumer = vertx.eventBus().consumer(address, message -> message.reply(""));
@@ -220,11 +192,6 @@ class NeedlessWaitTest {
 
             assertReadsItsWrite(simulation, members);
         });
-    }
-
-    @Test
-    void theFirstWriteInTheFallbackWaitsOnlyForGossip() {
-        Simulation.run(1, simulation -> assertReadsItsWrite(simulation, pairInFallback(simulation)));
     }
 
     private static void assertReadsItsWrite(Simulation simulation, List<Member> members) {

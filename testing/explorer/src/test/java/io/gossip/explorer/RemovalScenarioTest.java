@@ -54,11 +54,8 @@ class RemovalScenarioTest {
     }
 
     @Test
-    void aLeavingMemberHandsEarlierLogoutsOverThroughTheGossipFallback() {
-        Scenario scenario =
-                partition(90_000).sleep(20_000).blockPeerPort(1, 60_000).blockPeerPort(3, 60_000);
-
-        passes(scenario.start(3).awaitReady(3).stop(1).awaitEnd(1), Checker.REMOVAL);
+    void aLeavingMemberHandsEarlierLogoutsOverToOneThatJoinedInThePartition() {
+        passes(partition(90_000).sleep(20_000).start(3).awaitReady(3).stop(1).awaitEnd(1), Checker.REMOVAL);
     }
 
     @Test

@@ -315,29 +315,6 @@ class SessionScenarioTest {
         passes(Runner.run(scenario, (member, options) -> options.setMaxDatagramBytes(1_200)), Checker.JOIN);
     }
 
-    @Test
-    void aLeavingMemberLeavesNoShareOfTheFallbackToALaggingOne() {
-        Scenario scenario = cluster(2, Seeds.PLAIN_NODE).sleep(10_000);
-        for (int member = 1; member <= 3; member++) {
-            scenario = scenario.blockPeerPort(member, 15_000);
-        }
-        scenario = scenario.start(3).sleep(2_000).fill(1, 100).awaitReady(3);
-
-        assertNothingIsLost(passes(scenario.stop(1).awaitEnd(1).startElsewhere(1), Checker.DURABILITY));
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
-    void aMemberThatJoinsThroughTheFallbackGetsTheEntriesOfOneThatHasJustCrashed(long randomSeed) {
-        Scenario scenario = cluster(randomSeed, 2, Seeds.ALL).sleep(5_000);
-        for (int member = 1; member <= 3; member++) {
-            scenario = scenario.blockPeerPort(member, 60_000);
-        }
-        scenario = scenario.kill(2).start(2).awaitReady(2).fill(2, 20).sleep(5_000);
-
-        passes(scenario.kill(2).start(3).awaitReady(3), Checker.JOIN);
-    }
-
     @ParameterizedTest
     @ValueSource(longs = {2, 4})
     void theEntriesOfALeavingMemberReachThoseThatItNeverMet(long randomSeed) {

@@ -12,7 +12,6 @@ import io.gossip.cluster.MapFullException;
 import io.gossip.explorer.Shop.Kind;
 import io.gossip.explorer.run.Defaults;
 import io.gossip.junit.Fault;
-import io.gossip.junit.internal.simulation.Port;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -224,30 +223,6 @@ class SessionStoreTest {
             assertThat(shop.copies(changed))
                     .hasSize(3)
                     .allMatch(Map.of("cart", new JsonObject(), "language", "en", "theme", "light")::equals);
-        });
-    }
-
-    @Test
-    void theFallbackKeepsChangesAndLogoutsAndWaitsLongerForAnUnknownId() {
-        Shop.run(EVENTUAL, shop -> {
-            SessionStore store = shop.at(0, Future::succeededFuture);
-            assertThat(store.retryTimeout()).isEqualTo(250);
-            List<Fault> blocks = shop.fleet.data.stream()
-                    .map(member -> member.host().block(Port.PEER))
-                    .toList();
-            shop.sleep(30_000);
-            assertThat(store.retryTimeout()).isEqualTo(5_000);
-
-            for (int page = 0; page < 10; page++) {
-                String id = shop.logIn(HOUR);
-                changeInParallel(shop, id);
-                Session writer = shop.load(1, id).put("user", "bob");
-                shop.failureOf(Future.join(shop.submit(0, own -> own.delete(id)), shop.flush(1, writer)));
-                assertThat(shop.copies(id)).isEmpty();
-            }
-            blocks.forEach(Fault::end);
-            shop.sleep(30_000);
-            assertThat(store.retryTimeout()).isEqualTo(250);
         });
     }
 

@@ -269,18 +269,6 @@ class SilentMemberTest {
     }
 
     @Test
-    void aBlockedPeerPortDelaysAWriteOnlyUntilTheFallbackBegins() {
-        run(Defaults.CURRENT, trio -> {
-            trio.fleet.data.forEach(member -> member.host().block(Port.PEER));
-            Future<Void> write = trio.sender.call(SilentMemberTest::put);
-            trio.simulation.sleep(ofSeconds(20));
-
-            assertThat(write.succeeded()).isTrue();
-            assertThat(trio.fleet.size(trio.third, Fleet.SESSIONS)).isOne();
-        });
-    }
-
-    @Test
     void aKeyedConsumerUnregistersBesideASenderWithASlowLink() {
         run(Defaults.CURRENT, trio -> {
             var consumer = trio.fleet.at(trio.consumer, vertx -> {

@@ -101,7 +101,7 @@ class StartHoldTest {
     }
 
     @Test
-    void aHeldMemberThatMeetsTheClusterThroughTheFallbackWaitsForAllEntries() {
+    void aHeldMemberThatMeetsTheClusterWaitsForAllEntries() {
         run(cluster -> {
             cluster.options.setExpectedMembers(null);
             IntStream.range(0, 3).forEach(cluster::start);

@@ -148,7 +148,7 @@ record BrowserRules(History history, Exemptions exemptions) {
                 && exemptions.faults().areConnected(write.life, request.life, from, time);
         return isInContact || write.life.equals(request.life)
                 ? null
-                : ExpiryRules.forTransfer(write.life, request.life, write.flushing, time, false, history, exemptions);
+                : ExpiryRules.forStaleRead(write.life, request.life, write.flushing, time, history, exemptions);
     }
 
     private Collection<List<Visit>> sessions() {

@@ -133,9 +133,6 @@ final class BusRules {
         if (exemptions.bus.mayMiss(message, consumer)) {
             return Reason.BEHIND_OLD_CONNECTION;
         }
-        return exemptions.joins.areStrangers(message.life, receiver, message.sent)
-                ? Reason.STRANGERS
-                : Reason.BEHIND_FALLBACK.when(
-                        exemptions.gossip.isBehindFallback(message.life, receiver, message.sent, due));
+        return Reason.STRANGERS.when(exemptions.joins.areStrangers(message.life, receiver, message.sent));
     }
 }

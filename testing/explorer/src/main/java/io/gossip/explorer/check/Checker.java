@@ -58,7 +58,7 @@ public enum Checker {
     LIMITS,
     /** Requests for a lock are granted in order, and a free lock is granted. */
     FAIRNESS,
-    /** A stalled node fails readiness and then liveness, a closed one fails readiness, a new one is held for a missing voter, and a member that is cut off lists a problem. */
+    /** A stalled node fails readiness and then liveness, a closed one fails readiness, a new one is held for a missing voter, and a member that is cut off lists a problem, and is unready while it waits for a majority. */
     HEALTH_DOWN,
     /** Only a stalled node fails liveness. A member that has been ready is not held, and an ordinary rollout goes on after its fault. */
     HEALTH_UP,

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The exceptions to the rules of the checkers. An exemption describes a situation in which no implementation of the documented design could
  * keep the rule. It names a fact of the run, and never a fault of the product. A report of the product can be a further condition, but never suffices.
  *
- * <p>{@link Faults} says who could reach whom, and {@link Groups} why a Raft group began or lost its majority. {@link SessionExemptions},
- * {@link JoinExemptions}, {@link GossipExemptions} and {@link ProgressExemptions} build on them. Their methods return the reason that applies, or null.
+ * <p>{@link Faults} says who could reach whom, {@link Groups} why a Raft group began or lost its majority, and {@link Majorities} who had one for
+ * the other maps. {@link SessionExemptions}, {@link JoinExemptions} and {@link ProgressExemptions} build on them. Their methods return the reason that applies, or null.
  */
 public final class Exemptions {
     /** The facts that can excuse a {@link Harm}. */
@@ -28,6 +28,10 @@ public final class Exemptions {
         UNKNOWN_WRITER,
         /** A fault or a crash hit the link between this member and one that it needed. */
         CUT_OFF,
+        /** The reader had not heard from the writer for over 30 s, after which both sides of a partition work without each other. */
+        LONG_PARTITION,
+        /** The reader or the writer had at most one other data member. Two have no majority, so they trust the failure detector. */
+        PAIR,
         /** A member pulls from one peer at a time. Its link to the writer has just been repaired, and that to a third member is slow. */
         BEHIND_SLOW_PULL,
         /** Two members had only just met, if at all, because no seed node could introduce them. */
@@ -46,10 +50,6 @@ public final class Exemptions {
         RESUMED_ALONE,
         /** An earlier process at the member's address had a higher generation, and the observer had not seen the member live yet. */
         LOWER_GENERATION,
-        /** With small datagrams on a slow link, a member's registrations were queued behind its entries of the gossip fallback. */
-        BEHIND_FALLBACK,
-        /** The gossip fallback began while a removal waited for its acknowledgement, and so publishes it only against a stale value. */
-        REMOVED_BEFORE_FALLBACK,
         /** The earlier group of two voters had lost one of them before it ever had a leader, so it had no data. */
         NEVER_LED,
         /** A hiccup left a connection of the bus idle for so long that a firewall forgot it, with the messages in it. */
@@ -58,9 +58,7 @@ public final class Exemptions {
         BEHIND_OLD_CONNECTION,
         /** An operation needs the event loop of its node. This never excuses two holders. */
         NODE_STALLED,
-        /** A member could not catch up after a pause, or after a step of its wall clock, which looks like a suspend. */
-        RESUMED,
-        /** The member was not connected to a majority of the voters. */
+        /** The member was not connected to a majority of the voters, or for an eventually consistent map, of the data members. */
         NO_MAJORITY,
         /** The member held a lock or ran a singleton, or had just lost one, so its operations must not outlast its lease. */
         HELD_LOCK,
@@ -84,7 +82,7 @@ public final class Exemptions {
         NOTHING_ACKNOWLEDGED,
         /** No voter of the earlier group ran, and no founder of the new one had a directory that knew of it. */
         NEW_DIRECTORIES,
-        /** No running process had a copy of the earlier group. {@link Checker#QUORUM} judges how that came about. */
+        /** Every process with a copy of the earlier group had ended or left. {@link Checker#QUORUM} judges how that came about. */
         NO_COPY_SURVIVED,
         /** The configured seed addresses led to no member of the earlier group, whose members could not reach the founder either. */
         SEEDS_MISLED,
@@ -121,18 +119,18 @@ public final class Exemptions {
     final JoinExemptions joins;
     final SessionExemptions sessions;
     final Groups groups;
-    final GossipExemptions gossip;
+    final Majorities majorities;
     final BusWaits bus;
     final ProgressExemptions progress;
 
     public Exemptions(History history) {
         faults = new Faults(history);
         joins = new JoinExemptions(history, faults);
-        sessions = new SessionExemptions(history, faults, joins);
+        majorities = new Majorities(history, faults);
+        sessions = new SessionExemptions(history, faults, joins, majorities);
         groups = new Groups(history, faults, joins);
-        gossip = new GossipExemptions(history, faults);
         bus = new BusWaits(history, faults);
-        progress = new ProgressExemptions(history, faults, joins, groups, gossip, bus);
+        progress = new ProgressExemptions(history, faults, joins, groups, majorities, bus);
     }
 
     Faults faults() {

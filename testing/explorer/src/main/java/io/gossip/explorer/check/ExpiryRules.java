@@ -76,19 +76,22 @@ final class ExpiryRules {
             if (reason == null && put.isConsistent() && !isCertain) {
                 reason = Reason.DISK_BROKEN.when(overdueMillis <= downMillis(put, read, history));
             }
+            if (reason == null && !isCertain) {
+                reason = isCleared || isValid
+                        ? forStaleRead(put.life(), read.life(), put.invoked(), read.returned(), history, exemptions)
+                        : forTransfer(
+                                put.life(),
+                                read.life(),
+                                put.invoked(),
+                                read.returned(),
+                                put.isConsistent(),
+                                history,
+                                exemptions);
+            }
             verdict.judge(
                     read.isFound() == isValid,
                     harm,
-                    isCertain || reason != null
-                            ? reason
-                            : forTransfer(
-                                    put.life(),
-                                    read.life(),
-                                    put.invoked(),
-                                    read.returned(),
-                                    put.isConsistent(),
-                                    history,
-                                    exemptions),
+                    reason,
                     () -> put + ". Then " + (isCleared ? "the map was cleared, and " : "") + read);
         }
     }
@@ -123,6 +126,13 @@ final class ExpiryRules {
         return write.isConsistent()
                 ? exemptions.groups.forDisagreement(group, read.life().groupAt(read.returned() + History.SAMPLE_MILLIS))
                 : null;
+    }
+
+    /** {@return why a read of an eventually consistent map may miss an acknowledged write} A broken link does not suffice. */
+    static @Nullable Reason forStaleRead(
+            Life writer, Life reader, double from, double to, History history, Exemptions exemptions) {
+        Reason reason = forTransfer(writer, reader, from, to, false, history, exemptions);
+        return reason == Reason.CUT_OFF ? exemptions.majorities.forStaleRead(writer, reader, from, to) : reason;
     }
 
     /** {@return why an entry or its removal may have reached the reader late, or never} Any member may have passed it on. */

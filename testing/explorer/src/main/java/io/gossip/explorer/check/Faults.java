@@ -107,19 +107,6 @@ final class Faults {
                 .anyMatch(life -> life.hasCrashed() && life.ended <= to && life.ended >= from - SETTLE_MILLIS);
     }
 
-    /** {@return whether the node of a process thawed, or its wall clock stepped, in an interval} */
-    boolean hasResumed(Life life, double from, double to) {
-        return history.disturbances.stream().anyMatch(fault -> {
-            Action action = fault.step().action();
-            boolean isJump = action == Action.JUMP_CLOCK;
-            double time = isJump && fault.to() > to ? fault.from() : fault.to();
-            return (isJump || (action.freezes() && hitsData(fault)))
-                    && fault.hits(life)
-                    && Math.max(from, life.started) <= time
-                    && time <= to;
-        });
-    }
-
     /** {@return whether the node of a process was stalled within some running time before a time} A pause or a suspend does not count. */
     boolean hasJustStalled(Life life, double time, long runningMillis) {
         Predicate<Action> stopsProcess = action -> action == Action.PAUSE || action == Action.SUSPEND;
@@ -160,15 +147,6 @@ final class Faults {
                                 && life.started <= fault.from()
                                 && fault.from() <= from
                                 && fault.to() >= to);
-    }
-
-    /** {@return since when a link of a process has been slow at a time, so that a transfer may still go on; that time if none is} */
-    double slowSince(Life life, double time) {
-        return history.lives.stream()
-                .flatMap(other -> on(life, other).stream())
-                .filter(fault -> slows(fault) && repaired(fault) >= time)
-                .mapToDouble(Disturbance::from)
-                .reduce(time, Math::min);
     }
 
     boolean hasLookupFault(double from, double to) {

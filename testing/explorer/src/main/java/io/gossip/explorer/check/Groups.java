@@ -311,6 +311,7 @@ final class Groups {
         List<Life> keepers = history.groups.values().stream()
                 .filter(other -> !other.equals(group))
                 .flatMap(other -> keepers(other, time).stream())
+                .filter(keeper -> keeper.left > time)
                 .toList();
         if (keepers.isEmpty()) {
             return history.hasDisks ? Reason.NEW_DIRECTORIES : Reason.NO_COPY_SURVIVED;

@@ -59,11 +59,27 @@ final class HealthRules {
             verdict.check(
                     !probe.isReady() && (millis < DEAD_MILLIS || !probe.isAlive()),
                     () -> probe + ", although its node had been stalled since " + History.format(from));
+        } else if (action == Action.ISOLATE
+                && history.isOrdinary
+                && millis >= UNREADY_MILLIS
+                && mustWait(life, fault, probe.time(), history)) {
+            verdict.check(
+                    !probe.isReady(),
+                    () -> probe + ", although it had reached no majority since " + History.format(from));
         } else if (action == Action.ISOLATE && history.isOrdinary && millis >= Checker.SETTLE_MILLIS) {
             verdict.check(
                     !probe.problems().isEmpty(),
                     () -> probe + ", although it had been cut off since " + History.format(from));
         }
+    }
+
+    /** {@return whether an outage is still short, and has cut a data member off from two others that it had served with} */
+    private static boolean mustWait(Life life, Disturbance outage, double time, History history) {
+        double settled = outage.from() - Faults.RECONNECT_MILLIS;
+        List<Life> serving = history.dataLives().stream()
+                .filter(other -> other.serves(settled, time))
+                .toList();
+        return time <= outage.from() + Hiccup.MAX_ABSENCE_MILLIS && serving.contains(life) && serving.size() >= 3;
     }
 
     static Verdict checkPasses(History history, Exemptions exemptions) {

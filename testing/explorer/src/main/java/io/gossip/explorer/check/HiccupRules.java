@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@link BusRules} excuse. That nothing is applied or delivered twice is left to the rules that hold for all members.
  */
 record HiccupRules(History history, Exemptions exemptions) {
-    private static final long CATCH_UP_MILLIS = 8_000;
+    private static final long HOLDER_MILLIS = 8_000;
 
     Verdict checkOperations() {
         Verdict verdict = new Verdict();
@@ -27,11 +27,12 @@ record HiccupRules(History history, Exemptions exemptions) {
                 continue;
             }
             Hiccup hiccup = Hiccup.during(history, operation.invoked, operation.returned);
-            if (hiccup != null && (hiccup.isSlowness() || hiccup.hits(operation.life))) {
+            if (hiccup != null
+                    && (operation.kind.isOnSession() || hiccup.isSlowness() || hiccup.hits(operation.life))) {
                 verdict.judge(
                         operation.hasSucceeded(),
                         Harm.FAILURE,
-                        operation.kind.isConsistent() ? forFailure(operation, hiccup) : forCatchUp(operation, hiccup),
+                        operation.kind.isConsistent() ? forFailure(operation, hiccup) : forSession(operation, hiccup),
                         () -> operation + ", although the only fault was a hiccup from "
                                 + History.format(hiccup.from()));
             }
@@ -60,10 +61,11 @@ record HiccupRules(History history, Exemptions exemptions) {
         return forHolder(operation, hiccup);
     }
 
-    /** A holder's operation on an eventually consistent map gets only the usual time for its member to catch up after a pause. */
-    private @Nullable Reason forCatchUp(Operation operation, Hiccup hiccup) {
-        boolean hasWaited = operation.returned - operation.invoked >= CATCH_UP_MILLIS
-                && exemptions.faults().hasResumed(operation.life, hiccup.from(), operation.returned);
+    /** A holder's write to an eventually consistent map waits only 8 s for a majority. Its reads wait like those of any member. */
+    private @Nullable Reason forSession(Operation operation, Hiccup hiccup) {
+        boolean hasWaited = operation.kind != Operation.Kind.SESSION_GET
+                && operation.returned - operation.invoked >= HOLDER_MILLIS
+                && exemptions.majorities.lacksMajority(operation.life, operation.invoked, operation.returned);
         return hasWaited && !operation.hasSucceeded() ? forHolder(operation, hiccup) : null;
     }
 

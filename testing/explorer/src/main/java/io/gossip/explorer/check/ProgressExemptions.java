@@ -21,12 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** When an operation, a start or a recovery may fail or be late. */
 final class ProgressExemptions {
-    /** A member that resumes holds its map operations this long for a peer that sends nothing. */
-    private static final long CATCH_UP_MILLIS = 10_000;
-
-    /** It gives up on that peer once the others have brought it no progress for this time. */
-    private static final long NO_PROGRESS_MILLIS = 5_000;
-
     /** Voters remember up to three false alarms, and forget one each minute. */
     private static final long ADAPTATION_MILLIS = 180_000;
 
@@ -45,18 +39,13 @@ final class ProgressExemptions {
     private final Faults faults;
     private final JoinExemptions joins;
     private final Groups groups;
-    private final GossipExemptions gossip;
+    private final Majorities majorities;
     private final BusWaits bus;
 
     ProgressExemptions(
-            History history,
-            Faults faults,
-            JoinExemptions joins,
-            Groups groups,
-            GossipExemptions gossip,
-            BusWaits bus) {
+            History history, Faults faults, JoinExemptions joins, Groups groups, Majorities majorities, BusWaits bus) {
         this.bus = bus;
-        this.gossip = gossip;
+        this.majorities = majorities;
         this.history = history;
         this.faults = faults;
         this.joins = joins;
@@ -98,28 +87,15 @@ final class ProgressExemptions {
                     ? Reason.ADAPTED_ELECTION
                     : Reason.SLOW_DISK.when(changesOnSlowDisk(group, life, from, to));
         }
-        if (operation.kind.isOnSession()
-                && faults.hasResumed(life, faults.slowSince(life, from) - CATCH_UP_MILLIS, to)
-                && isCutOff(life, Math.min(to, from + Faults.RECONNECT_MILLIS), to)) {
-            return Reason.RESUMED;
+        if (operation.kind.isOnSession()) {
+            return Reason.NO_MAJORITY.when(majorities.lacksMajority(life, from, to));
         }
-        if (operation.kind == Operation.Kind.SESSION_GET) {
-            return null;
-        }
-        if (operation.kind == Operation.Kind.KEYED_REQUEST) {
-            return history.lives.stream()
-                    .filter(owner -> owner.nodeId.equals(operation.owner))
-                    .map(owner -> forRequest(life, owner, from, to))
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElse(null);
-        }
-        boolean hasPeer = history.dataLives().stream()
-                .anyMatch(other -> !other.equals(life)
-                        && other.serves(from, to)
-                        && faults.areConnected(life, other, from, to)
-                        && !joins.areStrangers(life, other, from));
-        return Reason.CUT_OFF.when(!hasPeer && isCutOff(life, from, to));
+        return history.lives.stream()
+                .filter(owner -> owner.nodeId.equals(operation.owner))
+                .map(owner -> forRequest(life, owner, from, to))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private @Nullable Reason forRequest(Life sender, Life owner, double from, double to) {
@@ -129,10 +105,7 @@ final class ProgressExemptions {
         if (hasResumedAlone(sender, owner, from)) {
             return Reason.RESUMED_ALONE;
         }
-        if (bus.delaysRequest(sender, owner, from)) {
-            return Reason.BEHIND_OLD_CONNECTION;
-        }
-        return Reason.BEHIND_FALLBACK.when(gossip.isBehindFallback(sender, owner, from, to));
+        return Reason.BEHIND_OLD_CONNECTION.when(bus.delaysRequest(sender, owner, from));
     }
 
     /** A leader that steps down only because of the slow disk excuses nothing. */
@@ -198,9 +171,8 @@ final class ProgressExemptions {
     /** {@return why a member that has been ready may fail readiness} A fault at a peer counts only once that peer is back with writes that it missed. */
     @Nullable
     Reason forUnreadiness(Life life, double time) {
-        if ((faults.hasResumed(life, time - CATCH_UP_MILLIS, time) && isCutOff(life, time, time))
-                || awaitsPeerAfterSuspend(life, time)) {
-            return Reason.RESUMED;
+        if (majorities.mayBeUnready(life, time)) {
+            return Reason.NO_MAJORITY;
         }
         return Reason.CUT_OFF.when(faults.isVictim(life, time)
                 || history.operations.stream()
@@ -213,25 +185,6 @@ final class ProgressExemptions {
                                         time,
                                         fault -> fault.overlaps(write.invoked, write.returned)
                                                 && (fault.to() <= time || Faults.impairsPeerPort(fault)))));
-    }
-
-    /**
-     * {@return whether the link to one peer has not worked since a suspend, and the other links only just do} TCP backs off in a suspend, so
-     * their backlogs arrive late, and each counts as progress.
-     */
-    private boolean awaitsPeerAfterSuspend(Life life, double time) {
-        return faults.on(life, life).stream()
-                .filter(fault -> fault.step().action() == Action.SUSPEND && fault.to() <= time)
-                .mapToDouble(Faults::repaired)
-                .filter(repaired -> time <= repaired + NO_PROGRESS_MILLIS)
-                .anyMatch(repaired -> history.lives.stream()
-                        .anyMatch(peer -> peer.runsWithin(time, time)
-                                && faults.isBroken(
-                                        life,
-                                        peer,
-                                        time,
-                                        time,
-                                        fault -> Faults.hitsData(fault) && fault.from() <= repaired)));
     }
 
     /** A sender may not know yet that a consumer has crashed, or has left behind a broken link to it or to the member that tells it of the consumer. */
@@ -288,9 +241,6 @@ final class ProgressExemptions {
                 }
                 if (joins.areStrangers(sender, consumer, from)) {
                     return Reason.STRANGERS;
-                }
-                if (gossip.isBehindFallback(sender, consumer, from, to)) {
-                    return Reason.BEHIND_FALLBACK;
                 }
             }
         }

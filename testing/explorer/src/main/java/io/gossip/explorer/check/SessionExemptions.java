@@ -24,14 +24,16 @@ final class SessionExemptions {
     private final History history;
     private final Faults faults;
     private final JoinExemptions joins;
+    private final Majorities majorities;
 
-    SessionExemptions(History history, Faults faults, JoinExemptions joins) {
+    SessionExemptions(History history, Faults faults, JoinExemptions joins, Majorities majorities) {
         this.history = history;
         this.faults = faults;
         this.joins = joins;
+        this.majorities = majorities;
     }
 
-    /** {@return why a write may be acknowledged before a member has it} The writer must have a cause, and say so, except in one known limit. */
+    /** {@return why a write may be acknowledged before a member has it} The writer must have a cause, and say so. This excuses no read there. */
     @Nullable
     Reason forMiss(Operation write, Life other) {
         if (joins.areStrangers(write.life, other, write.invoked)) {
@@ -41,10 +43,7 @@ final class SessionExemptions {
             return Reason.BEHIND_SLOW_PULL.when(
                     write.lagging.contains(other) && mayAwaitSlowPull(other, write.life, write.invoked));
         }
-        return write.lagging.contains(other)
-                ? Reason.CUT_OFF
-                : Reason.REMOVED_BEFORE_FALLBACK.when(
-                        write.kind == Operation.Kind.SESSION_REMOVE && write.newFallbackReaders.contains(other));
+        return Reason.CUT_OFF.when(write.lagging.contains(other));
     }
 
     /**
@@ -67,12 +66,19 @@ final class SessionExemptions {
                                 && !faults.areConnected(life, writer, Math.max(fault.from(), third.started), time)));
     }
 
-    /** {@return why a read may be stale} Its member must have missed that very write. */
+    /** {@return why a read may be stale} Its member must have missed that very write. Being cut off does not suffice. */
     @Nullable
     Reason forStaleRead(Operation write, Operation read) {
-        return write.missedBy.contains(read.life) && !mustCatchUpFirst(write, read)
-                ? forLag(write, read.life, read.invoked)
-                : null;
+        if (!write.missedBy.contains(read.life) || mustCatchUpFirst(write, read)) {
+            return null;
+        }
+        Reason lag = forLag(write, read.life, read.invoked);
+        if (lag != null && joins.areStrangers(read.life, write.life, write.invoked)) {
+            return Reason.STRANGERS;
+        }
+        return lag == Reason.CUT_OFF
+                ? majorities.forStaleRead(write.life, read.life, write.invoked, read.returned)
+                : lag;
     }
 
     /** A member that resumes delays its reads until it has what the members that it knew and reaches wrote during its pause. */
@@ -131,12 +137,23 @@ final class SessionExemptions {
 
     private @Nullable Reason forLastCopy(Operation write, Life last) {
         if (last.hasEndedAbruptly() || (last.hasDrained && write.returned > last.leaving)) {
-            return Reason.LAST_COPY_CRASHED.when(history.dataLives().stream()
-                    .filter(life -> life.serves(write.invoked, last.ended))
-                    .allMatch(life -> forLag(write, life, last.ended) != null));
+            return Reason.LAST_COPY_CRASHED.when(mayBeOnlyCopy(write, last)
+                    && history.dataLives().stream()
+                            .filter(life -> life.serves(write.invoked, last.ended))
+                            .allMatch(life -> forLag(write, life, last.ended) != null));
         }
         Reason reason = forHandover(last);
         return reason == Reason.NOBODY_STAYED || last.hasReportedLoss ? reason : null;
+    }
+
+    /** From three members on, an acknowledged write has a second copy, so one crash cannot lose it. */
+    private boolean mayBeOnlyCopy(Operation write, Life last) {
+        return majorities.mayWriteAlone(write.life, write.invoked, write.returned)
+                || history.dataLives().stream()
+                        .anyMatch(other -> !other.equals(last)
+                                && !write.missedBy.contains(other)
+                                && other.ended >= write.invoked
+                                && other.leaving <= last.ended);
     }
 
     /** {@return why a stopping member may find no heir} One that gives up early is not excused by a fault that would have ended in time. */

@@ -39,6 +39,9 @@ public final class Life {
     /** When it was told to stop, or else when it ended. From then on it gets no new requests. */
     public double leaving = History.NEVER;
 
+    /** When it was first seen to have announced its leave. Its replica is silent from then on, although its process may run for seconds. */
+    public double left = History.NEVER;
+
     public double ended = History.NEVER;
     public Ending ending = Ending.NONE;
 
@@ -68,12 +71,6 @@ public final class Life {
 
     /** When that replica began to lead as its own only voter. */
     public double ledAlone = History.NEVER;
-
-    /** When it was first seen with map entries in its gossip keys. */
-    public double usedFallback = History.NEVER;
-
-    /** The processes that its problem {@code unconfirmed_registrations} named, by the time of each probe that found a change. */
-    public final NavigableMap<Double, List<Life>> unconfirmedBy = new TreeMap<>(Map.of(0.0, List.of()));
 
     /** When it first passed readiness. */
     public double passedReadiness = History.NEVER;

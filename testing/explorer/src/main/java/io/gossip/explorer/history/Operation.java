@@ -74,9 +74,6 @@ public final class Operation {
     /** For such a write: the members that the writer reported as lagging, or not as live, at the acknowledgement. */
     public final List<Life> lagging = new ArrayList<>();
 
-    /** For such a write: the readers of the writer's gossip fallback at the acknowledgement, if it had none at the invocation. */
-    public final List<Life> newFallbackReaders = new ArrayList<>();
-
     public Operation(Kind kind, Life life, String key, @Nullable String argument, double invoked) {
         this.kind = kind;
         this.life = life;

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -150,8 +151,14 @@ final class Clients {
     }
 
     private Optional<Application> anyMember() {
-        List<Application> serving =
-                cluster.running().stream().filter(prober::isInService).toList();
+        return anyMember(member -> true);
+    }
+
+    private Optional<Application> anyMember(Predicate<Application> isSuitable) {
+        List<Application> serving = cluster.running().stream()
+                .filter(prober::isInService)
+                .filter(isSuitable)
+                .toList();
         return serving.isEmpty() || isSuspended || isStopped
                 ? Optional.empty()
                 : Optional.of(serving.get(random.nextInt(serving.size())))
@@ -208,7 +215,7 @@ final class Clients {
         }
     }
 
-    /** Changes a session, and reads it at any member as soon as that is acknowledged. */
+    /** Changes a session, and reads it as soon as that is acknowledged: at a member that lacks the change, or else at any. */
     private void redirect(Application application) {
         boolean isNew = sessions.isEmpty() || sessions.get(sessions.size() - 1).isLoggedOut || random.nextBoolean();
         Future<Operation> write = isNew
@@ -218,7 +225,8 @@ final class Clients {
                         application,
                         random.nextBoolean() ? Kind.SESSION_PUT : Kind.SESSION_REMOVE);
         Session session = sessions.get(sessions.size() - 1);
-        write.onSuccess(written -> anyMember()
+        write.onSuccess(written -> anyMember(member -> written.missedBy.contains(member.life()))
+                .or(this::anyMember)
                 .filter(next -> !next.life().isLite())
                 .ifPresent(next -> use(session, next, Kind.SESSION_GET)));
     }

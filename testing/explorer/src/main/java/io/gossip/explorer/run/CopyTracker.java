@@ -47,15 +47,14 @@ final class CopyTracker {
         sessions.add(session);
         session.writes.get(session.writes.size() - 1).replaced =
                 writer.replica().value(session.key);
-        boolean precedesFallback = writer.replica().fallbackReaders().isEmpty();
         done.onSuccess(write -> {
             if (write.hasSucceeded()) {
-                recordAcknowledgement(writer, session, write, precedesFallback);
+                recordAcknowledgement(writer, session, write);
             }
         });
     }
 
-    private void recordAcknowledgement(Application writer, Session session, Operation write, boolean precedesFallback) {
+    private void recordAcknowledgement(Application writer, Session session, Operation write) {
         List<String> lagging = writer.replica().lagging();
         for (Application other : cluster.data()) {
             GossipNode node = other.replica().node();
@@ -64,9 +63,6 @@ final class CopyTracker {
                 if (!writer.replica().seesLive(other.replica())
                         || lagging.contains(node.self().nodeId())) {
                     write.lagging.add(other.life());
-                }
-                if (precedesFallback && writer.replica().fallbackReaders().contains(node.self())) {
-                    write.newFallbackReaders.add(other.life());
                 }
             }
         }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.run;
 
-import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.internal.table.Member;
@@ -23,7 +22,7 @@ final class GossipWatch {
         this.findings = findings;
     }
 
-    void sample(List<Application> processes, double now) {
+    void sample(List<Application> processes) {
         List<Application> running = processes.stream()
                 .filter(process -> process.replica().node() != null
                         && NodeInternals.of(node(process)).isRunning())
@@ -34,10 +33,6 @@ final class GossipWatch {
         Application observer = running.get(turn++ % running.size());
         GossipInvariants invariants = new GossipInvariants(observer.life(), findings);
         MemberLifecycleRegistry engine = engine(observer);
-        if (observer.life().usedFallback > now
-                && !engine.self.visible(ReservedKeys.MAPS).isEmpty()) {
-            observer.life().usedFallback = now;
-        }
         MemberTable table = NodeInternals.of(node(observer)).members();
         for (Member listed : table.others(true).toList()) {
             TrackedMember tracked = engine.find(listed.identity());

@@ -110,7 +110,7 @@ final class Monitor {
                 withMaps.add(application);
             }
         }
-        gossip.sample(running, now());
+        gossip.sample(running);
         maps.sample(withMaps, now());
         history.groups.forEach((name, group) -> group.hasDiverged = group(name).hasDiverged());
     }

@@ -5,7 +5,6 @@ import static java.time.Duration.ofMillis;
 
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
-import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Probe;
@@ -64,18 +63,6 @@ final class Prober {
         return application.isServing() && (isReady || !history.isOrdinary);
     }
 
-    private void noteUnconfirmed(Life life, List<Problem> problems) {
-        List<Life> named = problems.stream()
-                .filter(problem -> problem.kind() == Kind.UNCONFIRMED_REGISTRATIONS)
-                .flatMap(problem -> history.lives.stream()
-                        .filter(other ->
-                                !other.nodeId.isEmpty() && problem.message().contains(other.nodeId)))
-                .toList();
-        if (!named.equals(life.unconfirmedBy.lastEntry().getValue())) {
-            life.unconfirmedBy.put(cluster.now(), named);
-        }
-    }
-
     void probe(Application application, GossipNode node) {
         Life life = application.life();
         application
@@ -92,7 +79,6 @@ final class Prober {
                                     .map(problem -> problem.kind().label())
                                     .toList());
                     history.probes.add(probe);
-                    noteUnconfirmed(life, problems);
                     if (probe.isReady()) {
                         application.passReadiness();
                     }

@@ -8,7 +8,7 @@ import io.gossip.junit.internal.simulation.Simulation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Records the facts that no event announces: whom each member has met, and the Raft groups. It looks periodically, and whenever a process ends. */
+/** Records the facts that no event announces: whom each member has met, when it has left, and the Raft groups. It looks periodically, and whenever a process ends. */
 final class Sampler {
     private final Simulation simulation;
     private final Cluster cluster;
@@ -44,6 +44,10 @@ final class Sampler {
             return;
         }
         for (Application application : processes) {
+            if (application.life().left == History.NEVER
+                    && application.replica().hasLeft()) {
+                application.life().left = cluster.now();
+            }
             for (Application other : processes) {
                 if (!application.life().met.containsKey(other.life())
                         && application.replica().seesLive(other.replica())) {

@@ -66,8 +66,9 @@ class CheckerTest extends ForgedHistory {
         disturb(Action.BLOCK_BUS, 2, 0, 45, 20);
         assertFails(Checker.DURABILITY);
 
-        disturb(Action.ISOLATE, 2, 0, 45, 20);
-        assertExcused(Checker.DURABILITY, Reason.CUT_OFF);
+        history.disturbances.clear();
+        disturb(Action.ISOLATE, 2, 0, 15, 50);
+        assertExcused(Checker.DURABILITY, Reason.LONG_PARTITION);
 
         read.result = "never written";
         assertFails(Checker.DURABILITY);
@@ -80,7 +81,7 @@ class CheckerTest extends ForgedHistory {
     @Test
     void aRightReadThatCouldNotHaveFailedIsNotJudged() {
         succeed(one, 50, SESSION_PUT, "value", null).missedBy.add(two);
-        disturb(Action.ISOLATE, 2, 0, 45, 20);
+        disturb(Action.ISOLATE, 2, 0, 15, 50);
         succeed(two, 51, SESSION_GET, null, "value");
         Operation judged = succeed(three, 52, SESSION_GET, null, "value");
 
@@ -161,10 +162,10 @@ class CheckerTest extends ForgedHistory {
         end(one, 60, Ending.CRASHED);
         succeed(two, 200, SESSION_GET, null, null);
         history.lastCopies.put(write, List.of(one));
-        disturb(Action.CUT, 1, 2, 45, 20);
+        disturb(Action.CUT, 1, 2, 15, 50);
         assertFails(Checker.DURABILITY);
 
-        disturb(Action.CUT, 1, 3, 45, 20);
+        disturb(Action.CUT, 1, 3, 15, 50);
         assertExcused(Checker.DURABILITY, Reason.LAST_COPY_CRASHED);
 
         history.lastCopies.clear();
@@ -351,6 +352,20 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void aVoterKeepsItsGroupUntilItHasLeftAndNotUntilItsProcessEnds() {
+        end(one, 60, Ending.STOPPED);
+        end(two, 60, Ending.STOPPED);
+        end(three, 64, Ending.STOPPED);
+        three.leaving = 50_000;
+        found("second", 63, null, start(4, 61));
+        three.left = 63_001;
+        assertFails(Checker.SUCCESSION);
+
+        three.left = 63_000;
+        assertExcused(Checker.SUCCESSION, Reason.NO_COPY_SURVIVED);
+    }
+
+    @Test
     void aReadWithoutALabelBindsAGroupOfItsMember() {
         succeed(one, 10, MAP_PUT, "a", null);
         found("second", 190, first, three);
@@ -501,32 +516,6 @@ class CheckerTest extends ForgedHistory {
 
         disturb(Action.ISOLATE, 1, 0, 45, 20);
         assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
-    }
-
-    @Test
-    void aSessionReadFailsOnlyAtAMemberThatCannotCatchUpAfterAPause() {
-        fail(one, 51, SESSION_GET, null).returned = 59_000;
-        disturb(Action.PAUSE, 1, 0, 45, 5);
-        assertFails(Checker.AVAILABILITY);
-
-        disturb(Action.ISOLATE, 1, 0, 45, 20);
-        assertExcused(Checker.AVAILABILITY, Reason.RESUMED);
-
-        history.disturbances.remove(0);
-        assertFails(Checker.AVAILABILITY);
-    }
-
-    @Test
-    void aBackwardStepOfTheClockExcusesASessionReadOnlyDuringTheCatchUpOfAMemberThatIsCutOff() {
-        disturb(Action.JUMP_CLOCK, 1, -60_000, 45, 60);
-        fail(one, 55, SESSION_GET, null).returned = 63_000;
-        assertFails(Checker.AVAILABILITY);
-
-        disturb(Action.ISOLATE, 1, 0, 45, 30);
-        assertExcused(Checker.AVAILABILITY, Reason.RESUMED);
-
-        fail(one, 55.1, SESSION_GET, null).returned = 63_100;
-        assertFails(Checker.AVAILABILITY);
     }
 
     @Test
@@ -752,24 +741,6 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
-    void aMemberAwaitsASilentPeerOnlyUntilItsOtherLinksHaveWorkedForFiveSeconds() {
-        history.isOrdinary = true;
-        disturb(Action.SUSPEND, 1, 0, 40, 6); // its links work again at 54 s
-        history.probes.add(new Probe(one, 59_000, false, false, true, List.of("missing_data")));
-        assertFails(Checker.HEALTH_UP);
-
-        disturb(Action.BLOCK_BUS, 2, 0, 51, 20);
-        disturb(Action.SUSPEND, 3, 0, 54.001, 20);
-        assertFails(Checker.HEALTH_UP);
-
-        disturb(Action.SUSPEND, 2, 0, 54, 20);
-        assertExcused(Checker.HEALTH_UP, Reason.RESUMED);
-
-        history.probes.add(new Probe(one, 59_001, false, false, true, List.of("missing_data")));
-        assertFails(Checker.HEALTH_UP);
-    }
-
-    @Test
     void aSilentLeaderMustBeReplacedButASlowOneNeedNot() {
         fail(two, 51, MAP_GET, null);
         disturb(Action.PAUSE, 1, 0, 45, 20);
@@ -778,16 +749,6 @@ class CheckerTest extends ForgedHistory {
 
         disturb(Action.LOSE, 1, 30, 45, 20);
         assertExcused(Checker.AVAILABILITY, Reason.LEADER_IMPAIRED);
-    }
-
-    @Test
-    void aWriteToASessionFailsOnlyAtAMemberThatReachesNoOther() {
-        fail(one, 51, SESSION_PUT, "value");
-        disturb(Action.ISOLATE, 2, 0, 45, 20);
-        assertFails(Checker.AVAILABILITY);
-
-        disturb(Action.ISOLATE, 3, 0, 45, 20);
-        assertExcused(Checker.AVAILABILITY, Reason.CUT_OFF);
     }
 
     @Test

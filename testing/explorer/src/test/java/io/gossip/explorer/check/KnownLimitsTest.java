@@ -15,14 +15,12 @@ import io.gossip.explorer.history.Hold;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
-import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.invariant.LifeCycleInvariants;
 import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,67 +111,6 @@ class KnownLimitsTest extends ForgedHistory {
         assertThat(findings.verdicts().values())
                 .singleElement()
                 .satisfies(verdict -> assertThat(verdict.violations()).hasSize(violations));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3})
-    void theFallbackExcusesARequestOnlyWithSmallDatagramsOnASlowLinkWhileItIsReported(int missing) {
-        failRequest(one, two, 50);
-        one.options.setMaxDatagramBytes(1_232);
-        disturb(Action.DELAY, 1, 45, 40, 20);
-        two.usedFallback = 45_000;
-        history.probes.add(new Probe(two, 50_100, false, true, true, List.of("unconfirmed_registrations")));
-        assertExcused(Checker.AVAILABILITY, Reason.BEHIND_FALLBACK);
-
-        switch (missing) {
-            case 0 -> two.usedFallback = 60_000;
-            case 1 -> history.probes.clear();
-            case 2 -> history.disturbances.get(0).cutShort(49_999);
-            default -> one.options.setMaxDatagramBytes(8_000);
-        }
-        assertFails(Checker.AVAILABILITY);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3})
-    void afterTheDelayTheFallbackExcusesARequestOnlyUntilItsSenderHasCaughtUp(int missing) {
-        failRequest(one, two, 50);
-        one.options.setMaxDatagramBytes(1_232);
-        disturb(Action.DELAY, 1, 45, 40, 20);
-        history.disturbances.get(0).cutShort(49_000);
-        two.usedFallback = 45_000;
-        two.unconfirmedBy.put(48_000.0, List.of(one, three));
-        history.probes.add(new Probe(two, 50_100, false, true, true, List.of("unconfirmed_registrations")));
-        assertExcused(Checker.AVAILABILITY, Reason.BEHIND_FALLBACK);
-
-        switch (missing) {
-            case 0 -> two.usedFallback = 60_000;
-            case 1 -> two.unconfirmedBy.put(49_900.0, List.of(three));
-            case 2 -> two.unconfirmedBy.putAll(Map.of(49_200.0, List.of(), 49_500.0, List.of(one)));
-            default -> history.disturbances.get(0).cutShort(47_999);
-        }
-        assertFails(Checker.AVAILABILITY);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void theStartOfTheFallbackExcusesOnlyAPendingRemovalAtAReaderThatIsCutOff(int missing) {
-        Operation removal = missAtNewReader(succeed(one, 50, Operation.Kind.SESSION_REMOVE, null, null));
-        disturb(Action.CUT, 1, 2, 35, 20);
-        assertExcused(Checker.READ_YOUR_WRITES, Reason.REMOVED_BEFORE_FALLBACK);
-
-        switch (missing) {
-            case 0 -> removal.newFallbackReaders.set(0, three);
-            case 1 -> history.disturbances.clear();
-            default -> missAtNewReader(succeed(one, 51, Operation.Kind.SESSION_PUT, "value", null));
-        }
-        assertFails(Checker.READ_YOUR_WRITES);
-    }
-
-    private Operation missAtNewReader(Operation write) {
-        write.missedBy.add(two);
-        write.newFallbackReaders.add(two);
-        return write;
     }
 
     @ParameterizedTest
