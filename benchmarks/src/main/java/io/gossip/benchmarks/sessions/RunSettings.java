@@ -29,6 +29,7 @@ record RunSettings(
         int idleAgeSeconds,
         int runs,
         int turns,
+        int frozen,
         int writeEvery,
         int joins,
         int timeLimitSeconds,
@@ -76,6 +77,7 @@ record RunSettings(
                 takeNumber(options, "--idle-age", 0, 0, MAX_SECONDS),
                 takeNumber(options, "--runs", 1, 1, 100),
                 takeNumber(options, "--turns", 0, 0, MAX_SECONDS),
+                takeNumber(options, "--frozen", 0, 0, MAX_MEMBERS),
                 takeNumber(options, "--write-every", 0, 0, 100),
                 takeNumber(options, "--joins", 3, 0, MAX_JOINS),
                 takeNumber(options, "--time-limit", 900, 1, MAX_SECONDS),
@@ -86,6 +88,13 @@ record RunSettings(
         if (settings.runs() > 1
                 && settings.turns() + settings.writeEvery() + settings.idleMaps() + settings.idleAgeSeconds() > 0) {
             throw new IllegalArgumentException("--runs excludes --turns, --write-every, --idle-maps and --idle-age");
+        }
+        if (settings.frozen() > 0
+                && (settings.turns() == 0
+                        || settings.writeEvery() > 0
+                        || 2 * settings.frozen() >= settings.members())) {
+            throw new IllegalArgumentException(
+                    "--frozen needs --turns, excludes --write-every, and must be less than half of --members");
         }
         if (settings.turns() > 0 && settings.measuredSeconds() == 0) {
             throw new IllegalArgumentException("--turns needs --seconds of at least 1");

@@ -135,6 +135,14 @@ final class SessionServerProcess {
         return MachineInfo.bytesIn(Path.of("/proc", Long.toString(process.pid()), "status"), "VmRSS");
     }
 
+    /** Sends {@code STOP} or {@code CONT}. */
+    void signal(String name) throws IOException {
+        Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid()).start();
+        if (deadline.await(kill.onExit()).exitValue() != 0) {
+            throw exited();
+        }
+    }
+
     /** Stops the member gracefully and waits for its exit. */
     void leave() {
         process.destroy();

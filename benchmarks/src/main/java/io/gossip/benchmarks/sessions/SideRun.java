@@ -15,6 +15,9 @@ import java.util.concurrent.TimeUnit;
 
 /** The measurement of one side: start a cluster, load it with requests, fill it, measure its heap, and let new members join. */
 final class SideRun {
+    /** The first writes wait for a member that has just frozen. That stall is no part of the throughput. */
+    private static final int STALL_SECONDS = 2;
+
     private static final int WARM_UP_PERIODS = 4;
 
     /** The rate can stand still for a period while the JIT compiler works, and then double. */
@@ -94,13 +97,26 @@ final class SideRun {
     }
 
     private String takeTurn() throws IOException {
-        Wrk wrk = new Wrk(result.side(), settings, deadline, sessionIds);
+        int running = settings.members() - settings.frozen();
+        List<SessionServerProcess> frozen = cluster.members().subList(running, settings.members());
+        Wrk wrk = new Wrk(result.side(), settings, deadline, sessionIds.subList(0, running));
+        for (SessionServerProcess member : frozen) {
+            member.signal("STOP");
+        }
+        long earlyErrors = frozen.isEmpty() ? 0 : wrk.run(STALL_SECONDS).errors();
         long cpuBefore = cluster.sum(SessionServerProcess::cpuNanos);
         Wrk.Load load = wrk.run(settings.measuredSeconds());
         long cpuNanos = cluster.sum(SessionServerProcess::cpuNanos) - cpuBefore;
+        for (SessionServerProcess member : frozen) {
+            member.signal("CONT");
+        }
+        if (!frozen.isEmpty()) {
+            cluster.awaitStable();
+        }
         awaitNoPendingVisits();
-        if (load.errors() > 0) {
-            throw new IllegalStateException(result.title() + " failed: " + load.errors() + " requests failed");
+        long errors = earlyErrors + load.errors();
+        if (errors > 0) {
+            throw new IllegalStateException(result.title() + " failed: " + errors + " requests failed");
         }
         return String.format(
                 Locale.ROOT,

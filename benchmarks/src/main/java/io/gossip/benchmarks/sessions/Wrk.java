@@ -25,14 +25,16 @@ final class Wrk {
     private final Path directory;
     private final RunSettings settings;
     private final Deadline deadline;
+    private final int members;
 
-    /** Prepares the load on these sessions, which are listed per member. */
+    /** Prepares the load on these sessions, which are listed per member. Further members get no load. */
     Wrk(Side side, RunSettings settings, Deadline deadline, List<List<String>> sessionIds) throws IOException {
         this.side = side;
         this.directory =
                 Files.createDirectories(BenchmarkPaths.WORK.resolve("ids").resolve(side.id()));
         this.settings = settings;
         this.deadline = deadline;
+        this.members = sessionIds.size();
         for (int member = 0; member < sessionIds.size(); member++) {
             Files.write(directory.resolve("sessions-" + member + ".txt"), sessionIds.get(member));
         }
@@ -47,8 +49,8 @@ final class Wrk {
         Path log = BenchmarkPaths.LOGS.resolve("wrk.log");
         Process wrk = new ProcessBuilder(
                         "wrk",
-                        "--threads=" + settings.members(),
-                        "--connections=" + settings.connections(),
+                        "--threads=" + members,
+                        "--connections=" + settings.connections() / settings.members() * members,
                         "--duration=" + seconds + "s",
                         "--timeout=10s",
                         "--script=" + BenchmarkPaths.WRK_SCRIPT,
