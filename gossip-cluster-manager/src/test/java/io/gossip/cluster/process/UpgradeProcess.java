@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class UpgradeProcess {
     private static final String NAME = "upgrade";
 
-    /** More than the gossip fallback can carry, so a session arrives only if the versions replicate over the peer port. */
+    /** More than gossip can carry, so a session arrives only if the versions replicate over the peer port. */
     private static final String SESSION = "x".repeat(100_000);
 
     private static final long SESSION_TIMEOUT_MILLIS = 3_600_000;

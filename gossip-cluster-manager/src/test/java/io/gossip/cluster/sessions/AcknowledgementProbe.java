@@ -5,6 +5,9 @@ import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.transport.GossipNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -20,8 +23,12 @@ final class AcknowledgementProbe {
         before = status();
     }
 
-    int laggingMembers() {
-        return status().laggingMembers().size();
+    /** Returns the names of the problems when this probe was created, and whether the member was ready. */
+    JsonObject health() {
+        List<String> problems = before.problems().stream()
+                .map(problem -> problem.kind().label())
+                .toList();
+        return JsonObject.of("outcomes", new JsonArray(problems), "up", before.isUp());
     }
 
     boolean allAcknowledged() {

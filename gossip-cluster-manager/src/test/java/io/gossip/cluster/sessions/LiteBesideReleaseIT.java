@@ -51,7 +51,7 @@ class LiteBesideReleaseIT {
                 Await.until(() -> assertThat(old.voters()).containsExactly(old.name()));
                 Await.until(() -> assertThat(old.nodes()).hasSize(2).contains(manager.getNodeId()));
                 Await.until(() -> assertThat(manager.getNodes()).containsExactlyElementsOf(old.nodes()));
-                // The gossip fallback would reject a value of this size.
+                // The previous release would reject a value of this size if it replicated by gossip.
                 Await.until(() ->
                         assertThat(sessions.putOne(old, 0, 100_000).failures()).containsExactly(""));
 

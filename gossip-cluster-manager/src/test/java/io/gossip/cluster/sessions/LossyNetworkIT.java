@@ -4,7 +4,6 @@ package io.gossip.cluster.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.Release;
-import io.gossip.cluster.sessions.MemberHandle.PutResult;
 import io.gossip.testkit.Network;
 import io.gossip.testkit.Programs;
 import java.util.List;
@@ -78,22 +77,13 @@ class LossyNetworkIT {
         int acknowledged = 0;
         for (int session = 0; session < WRITES; session++) {
             MemberHandle writer = members.get(session % members.size());
-            PutResult result = sessions.putOne(writer, session, SessionClient.BYTES);
-            if (result.succeeded() && result.acknowledged()) {
+            if (sessions.putOne(writer, session, SessionClient.BYTES).succeeded()) {
                 acknowledged++;
-                for (MemberHandle reader : members) {
-                    sessions.assertAcknowledgedWritesAt(reader, List.of(session));
-                }
-            } else {
-                // Writes do not wait for a lagging member, so without this wait one timeout could cover all remaining
-                // writes.
-                Await.until(() -> assertThat(writer.laggingMembers())
-                        .as("lagging members at %s", writer)
-                        .isZero());
+                sessions.assertSuccessfulWritesAt(members, List.of(session));
             }
         }
-        cluster.report(acknowledged + " of " + WRITES + " writes were acknowledged by all members and read everywhere");
-        assertThat(acknowledged).as("writes that all members acknowledged").isGreaterThan(WRITES / 2);
+        cluster.report(acknowledged + " of " + WRITES + " writes were acknowledged and read everywhere");
+        assertThat(acknowledged).as("acknowledged writes").isGreaterThan(WRITES / 2);
     }
 
     private void assertConsumersAreReachedAfterLargeSessions(ProcessCluster cluster, int firstSession) {

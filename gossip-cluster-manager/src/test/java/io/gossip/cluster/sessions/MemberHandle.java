@@ -93,8 +93,14 @@ final class MemberHandle extends MemberJvm {
         return call("size", new JsonObject()).getInteger("size");
     }
 
-    int laggingMembers() {
-        return call("lagging", new JsonObject()).getInteger("members");
+    /** Returns the names of the member's health problems. */
+    List<String> problems() {
+        return outcomes(call("health", new JsonObject()), String.class);
+    }
+
+    /** Returns whether the member passes its readiness check. */
+    boolean isUp() {
+        return call("health", new JsonObject()).getBoolean("up");
     }
 
     /** Returns the ids of the cluster managers that this one knows, including its own. */

@@ -152,6 +152,15 @@ final class ProcessCluster extends Cluster<MemberHandle> {
         member.kill();
     }
 
+    /** Starts a member of this version, and asserts that it ends with an error that names the peer port. */
+    void assertStartFailsAtThePeerPort() {
+        MemberHandle added = launch(Release.CURRENT);
+        assertThat(added.exitStatus()).isNotZero();
+        assertThat(added.log())
+                .content()
+                .contains("Cannot join the cluster", "is unreachable at TCP port " + PEER_PORT);
+    }
+
     /** Asserts that the first event bus request of every member to this address gets its reply. */
     void assertAllReach(String address) {
         for (MemberHandle sender : ready) {

@@ -102,8 +102,7 @@ public final class SessionProcess {
                 vertx.eventBus()
                         .<JsonObject>request(command.getString("address"), "", DELIVERY)
                         .map(Message::body);
-            case "lagging" ->
-                Future.succeededFuture(JsonObject.of("members", new AcknowledgementProbe(node).laggingMembers()));
+            case "health" -> Future.succeededFuture(new AcknowledgementProbe(node).health());
             case "nodes" -> Future.succeededFuture(JsonObject.of("outcomes", new JsonArray(manager.getNodes())));
             case "group" ->
                 node.group()
