@@ -114,8 +114,7 @@ final class DoctorIT {
         GossipNode started = LocalNode.await(GossipNode.start(vertx, one.node));
         one.serve(started);
         List<Problem> problems = List.of(new Problem(Kind.MAP_FULL, "The maps are full"));
-        ClusterManagerStatus status =
-                new ClusterManagerStatus(problems, List.of(), 0, 0, List.of(), List.of(), 0, Map.of());
+        ClusterManagerStatus status = new ClusterManagerStatus(problems, List.of(), 0, 0, List.of(), 0, Map.of());
         Ports.setManager(started, () -> status);
 
         assertFinds(doctor(one), "problem: the maps are full");

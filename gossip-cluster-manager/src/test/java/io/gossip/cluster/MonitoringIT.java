@@ -146,8 +146,7 @@ class MonitoringIT {
 
     /** Replaces the cluster manager's own status. */
     private void report(List<Problem> problems, List<MapUsage> maps) {
-        ClusterManagerStatus status =
-                new ClusterManagerStatus(problems, maps, 0, 1 << 20, List.of(), List.of(), 0, Map.of());
+        ClusterManagerStatus status = new ClusterManagerStatus(problems, maps, 0, 1 << 20, List.of(), 0, Map.of());
         Ports.setManager(Objects.requireNonNull(manager.node()), () -> status);
     }
 

@@ -60,8 +60,7 @@ class BlockedLoopTest {
 
     @Test
     void theProbesAndTheGaugesFailUntilTheLoopRunsAgain() {
-        ClusterManagerStatus healthy =
-                new ClusterManagerStatus(List.of(), List.of(), 0, 1, List.of(), List.of(), 0, Map.of());
+        ClusterManagerStatus healthy = new ClusterManagerStatus(List.of(), List.of(), 0, 1, List.of(), 0, Map.of());
         Ports.setManager(server.node(), () -> healthy);
         WebFixture.await("both gauges are 1", () -> gauges().equals(List.of(1.0, 1.0)));
 

@@ -68,7 +68,6 @@ class MapStatusResourceTest {
                 1_200,
                 1 << 20,
                 List.of("slow"),
-                List.of("old"),
                 3,
                 Map.of(Operation.WRITE, 4L));
         Ports.setManager(server.node(), () -> status);
@@ -88,7 +87,7 @@ class MapStatusResourceTest {
                 {"cluster_manager":true,"up":true,"problems":[{"kind":"map_full","down":false,"message":"why"}],
                  "entries":3,"bytes":1200,"limit_bytes":1048576,
                  "maps":[{"name":"sessions","entries":2,"bytes":900},{"name":"a \\"b\\"\\n","entries":1,"bytes":300}],
-                 "more":false,"lagging_members":["slow"],"fallback_members":["old"],"rejected_writes":3,
+                 "more":false,"lagging_members":["slow"],"rejected_writes":3,
                  "timeouts":{"join":0,"registration":0,"write":4,"leave":0}}
                 """));
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterManagerStatusTest {
     private static ClusterManagerStatus status(List<Problem> problems, Map<Operation, Long> timeouts) {
-        return new ClusterManagerStatus(problems, List.of(), 0, 1, List.of(), List.of(), 0, timeouts);
+        return new ClusterManagerStatus(problems, List.of(), 0, 1, List.of(), 0, timeouts);
     }
 
     @Test

@@ -42,7 +42,6 @@ export class MapsPanel {
     setText(byId('maps-usage'), `${size(bytes)} of ${size(this.#limitBytes)} (${share(bytes, this.#limitBytes)})`);
     byId('maps-meter').value = bytes / Math.max(1, this.#limitBytes);
     setText(byId('maps-lagging'), members(status.lagging_members));
-    setText(byId('maps-fallback'), members(status.fallback_members));
     setText(byId('maps-rejected'), count(status.rejected_writes));
     const timeouts = Object.entries(status.timeouts).filter(([, times]) => times > 0);
     setText(byId('maps-timeouts'), timeouts.map(([operation, times]) => `${operation} ${count(times)}`).join(', ') || 'none');

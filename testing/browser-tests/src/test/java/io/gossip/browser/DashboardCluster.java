@@ -52,8 +52,8 @@ final class DashboardCluster implements AutoCloseable {
 
         /** Makes the member report the problems, as if it had a cluster manager. */
         void report(Problem... problems) {
-            ClusterManagerStatus status = new ClusterManagerStatus(
-                    List.of(problems), List.of(), 0, 1 << 20, List.of(), List.of(), 0, Map.of());
+            ClusterManagerStatus status =
+                    new ClusterManagerStatus(List.of(problems), List.of(), 0, 1 << 20, List.of(), 0, Map.of());
             Ports.setManager(server.node(), () -> status);
         }
     }

@@ -253,14 +253,7 @@ class FindingsIT {
                 "singletons", List.of(new SingletonStatus("reports", null, 0, List.of("shop-1"), List.of())),
                 "clusterManagerStatus",
                         Optional.of(new ClusterManagerStatus(
-                                List.of(),
-                                List.of(),
-                                ALMOST_FULL_BYTES,
-                                LIMIT_BYTES,
-                                List.of(),
-                                List.of(),
-                                0,
-                                Map.of())));
+                                List.of(), List.of(), ALMOST_FULL_BYTES, LIMIT_BYTES, List.of(), 0, Map.of())));
     }
 
     private static Optional<GroupStatus> group(String... warnings) {

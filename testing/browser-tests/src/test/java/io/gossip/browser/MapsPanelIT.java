@@ -24,11 +24,10 @@ class MapsPanelIT {
             (48 << 20) + 900,
             64 << 20,
             List.of("<i>shop-3</i>"),
-            List.of("shop-4"),
             17,
             Map.of(Operation.WRITE, 2L));
     private static final ClusterManagerStatus EMPTY =
-            new ClusterManagerStatus(List.of(), List.of(), 0, 64 << 20, List.of(), List.of(), 0, Map.of());
+            new ClusterManagerStatus(List.of(), List.of(), 0, 64 << 20, List.of(), 0, Map.of());
 
     @Test
     void appearsWithAClusterManagerAndFollowsItsStatus() {
@@ -50,7 +49,7 @@ class MapsPanelIT {
             assertThat(browser.text("#maps-tally")).isEqualTo("40,002 entries, 2 maps");
             assertThat(browser.text("#maps-usage")).isEqualTo("48.0 MiB of 64.0 MiB (75.0 %)");
             assertThat(browser.text("#maps-lagging")).isEqualTo("<i>shop-3</i>");
-            assertThat(browser.text("#maps-facts")).contains("shop-4", "17", "write 2");
+            assertThat(browser.text("#maps-facts")).contains("17", "write 2");
             browser.awaitText("#problems", "problem: ");
             assertThat(browser.text("#problems")).contains("problem: the transfer", "warning: <i>shop-3</i>");
             assertThat(browser.run("return document.querySelectorAll(':is(#maps, #problems) :is(img, i)').length"))

@@ -59,7 +59,7 @@ public final class ClusterManagerMeters implements AutoCloseable {
     private long closesSeen = CLOSES.get();
     private boolean closed;
     private volatile ClusterManagerStatus status =
-            new ClusterManagerStatus(List.of(), List.of(), 0, 0, List.of(), List.of(), 0, Map.of());
+            new ClusterManagerStatus(List.of(), List.of(), 0, 0, List.of(), 0, Map.of());
     private volatile Map<String, MapUsage> usageByTag = Map.of();
 
     /** Creates the meters of a member of the given cluster. The first {@link #update} registers them. */
@@ -144,11 +144,6 @@ public final class ClusterManagerMeters implements AutoCloseable {
                 "Members that writes do not wait for until they have resynchronized",
                 tags,
                 now -> now.laggingMembers().size());
-        gauge(
-                "gossip.maps.fallback.members",
-                "Members that receive entries through gossip instead of the peer port",
-                tags,
-                now -> now.fallbackMembers().size());
         counter(
                 "gossip.maps.rejected.writes",
                 "Writes that this member rejected at a limit",

@@ -66,7 +66,6 @@ public final class Health {
                     status.bytes(),
                     status.limitBytes(),
                     status.laggingMembers(),
-                    status.fallbackMembers(),
                     status.rejectedWrites(),
                     status.timeouts());
         });

@@ -31,8 +31,7 @@ class ClusterManagerMetersTest {
     }
 
     private static ClusterManagerStatus status(List<Problem> problems, List<MapUsage> maps) {
-        return new ClusterManagerStatus(
-                problems, maps, 700, 1_000, List.of("a", "b"), List.of("c"), 5, Map.of(Operation.WRITE, 4L));
+        return new ClusterManagerStatus(problems, maps, 700, 1_000, List.of("a", "b"), 5, Map.of(Operation.WRITE, 4L));
     }
 
     private double value(String name, String... tags) {
@@ -55,7 +54,6 @@ class ClusterManagerMetersTest {
         assertThat(value("gossip.maps.used.bytes")).isEqualTo(700);
         assertThat(value("gossip.maps.limit.bytes")).isEqualTo(1_000);
         assertThat(value("gossip.maps.lagging.members")).isEqualTo(2);
-        assertThat(value("gossip.maps.fallback.members")).isEqualTo(1);
         assertThat(value("gossip.maps.rejected.writes")).isEqualTo(5);
         assertThat(value("gossip.bus.queued.bytes")).isEqualTo(800);
         assertThat(value("gossip.bus.rejected.messages")).isEqualTo(6);

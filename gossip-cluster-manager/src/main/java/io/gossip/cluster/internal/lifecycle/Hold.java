@@ -23,7 +23,7 @@ import java.util.Optional;
  * </ul>
  *
  * <p>Time repairs no wrong secret and no firewall, so these waits have no limit. The exception is a member whose signs are as likely
- * to mean a first start.
+ * to mean a first start. A blocked peer port fails the start instead, as it does in the join.
  */
 final class Hold {
     /** The wait while a cluster is only {@linkplain Cluster#POSSIBLE possible}. */
@@ -38,6 +38,9 @@ final class Hold {
     private static final String NO_LIMIT =
             "It waits without a limit, but the Vert.x launcher ends a start after VERTX_STARTUP_TIMEOUT_SECONDS"
                     + " (by default 120). To serve without the data of the others, restart it with start-hold=off";
+
+    static final String CLOSED_ADVICE =
+            ". If that was not intended, look for an earlier error in the log, and start it again";
 
     enum State {
         /** Every start waits briefly for the voters. */
@@ -67,12 +70,14 @@ final class Hold {
      *
      * @param hasMetSeed whether it has ever seen a member serve at a seed address
      * @param uncopied the serving members whose map entries have not arrived
+     * @param blockedPort the error of {@link PeerPortWatch}
      * @param absentVoters the voters that keep the roll call from ending, as far as they are known
      */
     record Facts(
             Others others,
             boolean hasMetSeed,
             List<NodeIdentity> uncopied,
+            Optional<String> blockedPort,
             boolean isRollCallOver,
             List<String> absentVoters,
             SeedSilence seeds,
@@ -88,6 +93,7 @@ final class Hold {
     private long lastSignMillis;
 
     private long lastSilenceMillis;
+    private long lastUnblockedMillis;
 
     Hold(StartHold level, boolean isLite, long nowMillis) {
         this.level = level;
@@ -95,6 +101,7 @@ final class Hold {
         this.startMillis = nowMillis;
         this.lastSignMillis = nowMillis;
         this.lastSilenceMillis = nowMillis;
+        this.lastUnblockedMillis = nowMillis;
     }
 
     State state() {
@@ -121,7 +128,12 @@ final class Hold {
         if (facts.isClosing || state == State.CLOSED) {
             state = State.CLOSED;
             reason = new Explanation("it was closed before it became ready", "Stop no other member");
-            return new Answer.Fail(reason.observation());
+            return new Answer.Fail(reason.observation() + CLOSED_ADVICE);
+        }
+        if (facts.blockedPort.isEmpty()) {
+            lastUnblockedMillis = now;
+        } else if (now - lastUnblockedMillis >= JoinSync.BLOCKED_MILLIS) {
+            return new Answer.Fail(facts.blockedPort.orElseThrow());
         }
         if (state == State.STARTING
                 && !facts.isRollCallOver
@@ -188,8 +200,8 @@ final class Hold {
     private static Explanation entries(Facts facts) {
         return new Explanation(
                 "the map entries of " + SeedSilence.list(facts.uncopied) + " have not arrived",
-                "Stop no other member. If this lasts, check that the members reach each other's peer-port. "
-                        + NO_LIMIT);
+                "Stop no other member. If this lasts, check that the members reach each other's peer-port,"
+                        + " because the start fails if that is blocked. " + NO_LIMIT);
     }
 
     private static Explanation voters(Facts facts) {

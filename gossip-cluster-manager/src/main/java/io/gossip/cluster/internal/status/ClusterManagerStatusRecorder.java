@@ -48,7 +48,6 @@ public final class ClusterManagerStatusRecorder {
             0,
             0,
             List.of(),
-            List.of(),
             0,
             Map.of());
 
@@ -106,7 +105,6 @@ public final class ClusterManagerStatusRecorder {
                 listed.bytes(),
                 summary.limitBytes(),
                 summary.laggingMembers(),
-                summary.fallbackMembers(),
                 summary.rejectedWrites(),
                 summary.timeouts());
     }

@@ -11,6 +11,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.transport.StartHold;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class HoldTest {
                 words.contains("crashed") || words.contains("restarted") ? gone : others,
                 (others == Others.SERVING || words.contains("crashed")) && !words.contains("unlisted"),
                 words.contains("entries") ? List.of(new NodeIdentity("old", 1, address(8))) : List.of(),
+                words.contains("blocked") ? Optional.of("port") : Optional.empty(),
                 !words.contains("voter"),
                 words.contains("voter") ? List.of("old/1@10.0.0.9:7280") : List.of(),
                 seeds,
@@ -138,6 +140,18 @@ class HoldTest {
 
         assertThat(reason.observation()).contains(observation);
         assertThat(reason.advice()).contains(advice, wayOut);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"serving entries", "serving voter", "silent secret serving unlisted"})
+    void aPortThatStaysBlockedFailsTheStartWhateverElseHoldsIt(String row) {
+        Hold hold = held(row);
+        Hold.Facts blocked = facts(StartHold.MEMBERS, row + " blocked");
+
+        assertThat(hold.step(blocked, 34_900)).isInstanceOf(Answer.Wait.class);
+        step(hold, row, 35_000);
+        assertThat(hold.step(blocked, 59_900)).isInstanceOf(Answer.Wait.class);
+        assertThat(hold.step(blocked, 60_000)).isEqualTo(new Answer.Fail("port"));
     }
 
     @Test

@@ -89,7 +89,7 @@ public final class ReservedKeys {
     /** The prefix of a member's state for each cluster singleton that it has deployed. The name of the singleton follows. */
     public static final String SINGLETONS = PREFIX + "singleton/";
 
-    /** The prefix of the entries of shared maps, which include web sessions. */
+    /** The prefix of the map entries, including web sessions, that a member of 0.9.0 publishes while a peer port is blocked. */
     public static final String MAPS = PREFIX + "map/";
 
     private ReservedKeys() {}

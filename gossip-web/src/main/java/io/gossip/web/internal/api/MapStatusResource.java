@@ -66,7 +66,6 @@ public final class MapStatusResource {
                 .put("maps", maps)
                 .put("more", status.maps().size() > limit)
                 .put("lagging_members", new JsonArray(status.laggingMembers()))
-                .put("fallback_members", new JsonArray(status.fallbackMembers()))
                 .put("rejected_writes", status.rejectedWrites())
                 .put("timeouts", timeouts);
     }
