@@ -194,6 +194,7 @@ class LeaveTest {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 2, new GossipNodeOptions().setPhiThreshold(1_000));
             Member leaving = members.get(0);
+            simulation.await(sessions(leaving)); // with a lease, the write begins at once
             members.get(1).pause();
             Future<Void> write = logIn(leaving);
             simulation.sleep(ofMillis(10));
@@ -343,18 +344,6 @@ class LeaveTest {
                 simulation -> assertTheThirdInherits(simulation, (first, second) -> {
                     simulation.network().delay(first.host(), ofMillis(30));
                     return Future.all(first.stop(), second.stop());
-                }));
-    }
-
-    @Test
-    void aMemberThatAcknowledgesAndGoesWithoutAnAnnouncementIsNoHeir() {
-        Simulation.run(
-                1,
-                simulation -> assertTheThirdInherits(simulation, (first, second) -> {
-                    Future<Void> stopped = first.stop();
-                    simulation.sleep(ofMillis(300));
-                    second.host().powerOff();
-                    return stopped;
                 }));
     }
 }

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +110,6 @@ class MapTimingTest {
         return Health.managerSummary(Objects.requireNonNull(member.node())).orElseThrow();
     }
 
-    /** With the default settings, the write succeeds once the frozen member counts as unreachable. */
     @ParameterizedTest
     @EnumSource(names = {"CURRENT", "NONE"})
     void reportsEveryTimeoutThatAFrozenMemberCauses(Defaults defaults) {
@@ -119,6 +117,7 @@ class MapTimingTest {
             Sessions sessions = new Sessions(simulation);
             defaults.applyTo(sessions.options).setPhiThreshold(1_000);
             Member writer = sessions.start("writer");
+            sessions.start("other");
             Member frozen = sessions.start("frozen");
             Buffer value = sessions.value(10);
             Fault freeze = frozen.stallNode();
@@ -129,11 +128,7 @@ class MapTimingTest {
             simulation.await(write::isComplete);
             simulation.await(registered);
 
-            if (defaults == Defaults.NONE) {
-                assertThat(write.cause()).isInstanceOf(TimeoutException.class);
-            } else {
-                assertThat(write.cause()).isNull();
-            }
+            assertThat(write.cause()).isNull();
             ClusterManagerStatus status = status(writer);
             assertThat(status.problems())
                     .extracting(Problem::kind)

@@ -253,6 +253,8 @@ class SilentMemberTest {
     @CsvSource({"CURRENT, 7", "CURRENT, 30", "V0_6, 7"})
     void aWriteOfAnIsolatedMemberWaitsOnlyWithAnOperationTimeout(Defaults defaults, int seconds) {
         run(defaults, trio -> {
+            trio.fleet.size(trio.sender, Fleet.SESSIONS); // with leases, the write begins at once
+            trio.simulation.sleep(ofMillis(10));
             trio.cutOff(trio.sender).endAfter(ofSeconds(seconds));
             Future<Void> write = trio.sender.call(SilentMemberTest::put);
             trio.simulation.sleep(ofSeconds(6));

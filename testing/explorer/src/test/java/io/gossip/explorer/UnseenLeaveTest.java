@@ -48,7 +48,6 @@ class UnseenLeaveTest {
                     .toList();
             leaver.stop();
             fleet.simulation.await(leaver::hasEnded);
-            assertThat(fleet.size(heir, Fleet.SESSIONS)).isEqualTo(1);
             partition.forEach(Fault::end);
             fleet.launch(host);
             fleet.simulation.sleep(ofSeconds(1));

@@ -99,6 +99,8 @@ final class PeerPortReplicationConnector implements PeerStreamEndpoint.Acceptor 
         stream.close(); // this member connects by itself as soon as gossip lists the other one
         if (isOutgoing) {
             connectFailed(peer);
+        } else if (member != null && member.replicates() && !member.isLive()) {
+            replicator.deadPeerConnected();
         } else if (member != null && keys == null) { // with signatures, it may be a member that is ignored
             onUnannounced.accept(peer);
         }

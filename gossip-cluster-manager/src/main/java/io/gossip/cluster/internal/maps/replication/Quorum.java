@@ -34,7 +34,7 @@ final class Quorum {
     /** The time after a pause in which a party can report that it has become ready, or that it is back. */
     static final long NOTICE_MILLIS = 1_000;
 
-    /** Pauses in quick succession prolong the notice only to this length. */
+    /** The longest notice, over several pauses, or for gossip to revive a party that is back. */
     private static final long MAX_NOTICE_MILLIS = 3_000;
 
     private static final Comparator<NodeIdentity> BY_AGE =
@@ -121,8 +121,13 @@ final class Quorum {
     void resumed(List<NodeIdentity> silent, long nowMillis) {
         silent.forEach(identity -> admit(identity, nowMillis));
         noticeStartMillis = isNoticeOpen ? noticeStartMillis : nowMillis;
-        noticeEndMillis = Math.min(nowMillis + NOTICE_MILLIS, noticeStartMillis + MAX_NOTICE_MILLIS);
         isNoticeOpen = true;
+        prolongNotice(nowMillis + NOTICE_MILLIS);
+    }
+
+    /** Prolongs an open notice, as far as that is allowed. */
+    void prolongNotice(long untilMillis) {
+        noticeEndMillis = Math.max(noticeEndMillis, Math.min(untilMillis, noticeStartMillis + MAX_NOTICE_MILLIS));
     }
 
     /**
@@ -161,10 +166,10 @@ final class Quorum {
         return switch (party.contact) {
             case LIVE, BLOCKED -> false;
             case GONE -> true;
-            case DEAD ->
-                party.isReady
-                        ? isPair || nowMillis - Math.max(party.heardAtMillis, party.blockedAtMillis) >= PARTITION_MILLIS
-                        : !isNoticeOpen;
+            case DEAD -> {
+                long silentMillis = nowMillis - Math.max(party.heardAtMillis, party.blockedAtMillis);
+                yield !isNoticeOpen && (!party.isReady || isPair || silentMillis >= PARTITION_MILLIS);
+            }
         };
     }
 
