@@ -43,6 +43,9 @@ class MapMajorityTest {
     /** The time for which a write of 0.9.0 waited for a silent member. */
     private static final long WRITE_MILLIS = 1_100;
 
+    private static final int BEFORE_SECONDS = 2;
+    private static final int AFTER_SECONDS = 4;
+
     /** What happens to the last member. */
     enum Trouble {
         FREEZE,
@@ -103,12 +106,12 @@ class MapMajorityTest {
 
     /** {@return the operations before, during and after a fault, of which none has failed or read stale} */
     private static List<Call> survive(Fleet fleet, Trouble trouble, int seconds) {
-        MapTraffic traffic = new MapTraffic(fleet, seconds + 6);
-        traffic.run(2);
+        MapTraffic traffic = new MapTraffic(fleet, BEFORE_SECONDS + seconds + AFTER_SECONDS);
+        traffic.run(BEFORE_SECONDS);
         List<Fault> faults = trouble.begin(fleet);
         traffic.run(seconds);
         faults.forEach(Fault::end);
-        traffic.run(4);
+        traffic.run(AFTER_SECONDS);
 
         List<Call> calls = traffic.finish();
         assertNone(calls, "failed", call -> call.result.failed());
@@ -137,11 +140,18 @@ class MapMajorityTest {
     void oneAbsentMemberDelaysTheReadsOfTheOthersByARoundTripAndTheirWritesByASecond(
             int size, Trouble trouble, int seconds) {
         run(size, fleet -> {
+            long ended = fleet.simulation.nowNanos() / 1_000_000 + (BEFORE_SECONDS + seconds) * 1_000L;
             List<Call> ofOthers = survive(fleet, trouble, seconds).stream()
                     .filter(call -> !call.member.equals(last(fleet)))
                     .toList();
 
-            assertNone(ofOthers, "slow", call -> call.millis > (call.isRead ? ROUND_TRIP_MILLIS : WRITE_MILLIS));
+            assertNone(ofOthers, "slow write", call -> !call.isRead && call.millis > WRITE_MILLIS);
+            // After an outage, TCP's backoff repairs the links one by one.
+            assertNone(
+                    ofOthers,
+                    "slow read",
+                    call -> call.isRead
+                            && call.millis > (call.invokedMillis < ended ? ROUND_TRIP_MILLIS : BROKEN_LINK_MILLIS));
         });
     }
 
@@ -167,8 +177,8 @@ class MapMajorityTest {
 
     private static <T extends @Nullable Object> Future<T> call(
             Member member, Function<AsyncMap<String, String>, Future<T>> operation) {
-        return member.call(
-                vertx -> vertx.sharedData().<String, String>getAsyncMap("map").compose(operation));
+        return member.call(vertx ->
+                vertx.sharedData().<String, String>getAsyncMap(Fleet.SESSIONS).compose(operation));
     }
 
     private static void put(Fleet fleet, Member member, String key) {
@@ -200,7 +210,7 @@ class MapMajorityTest {
             assertThat(write.cause()).isInstanceOf(TimeoutException.class);
             assertThat(fleet.simulation.await(before)).isEqualTo("value");
             assertThat(fleet.simulation.await(after)).isEqualTo("value");
-            assertThat(fleet.data).allMatch(member -> fleet.size(member, "map") == 1);
+            assertThat(fleet.data).allMatch(member -> fleet.size(member, Fleet.SESSIONS) == 1);
         });
     }
 
@@ -248,13 +258,15 @@ class MapMajorityTest {
                 Future<Integer> own =
                         call(member, map -> map.put(member.toString(), "value").compose(put -> map.size()));
                 fleet.simulation.sleep(ofMillis(100));
-                assertThat(own.result()).isOne();
+                assertThat(own.result())
+                        .as(fleet.simulation.timeline()::toString)
+                        .isOne();
             }
             assertThat(fleet.data).allMatch(MapMajorityTest::isReady);
 
             partition.end();
             fleet.simulation.sleep(ofSeconds(10));
-            assertThat(fleet.data).allMatch(member -> fleet.size(member, "map") == 2);
+            assertThat(fleet.data).allMatch(member -> fleet.size(member, Fleet.SESSIONS) == 2);
         });
     }
 
@@ -333,7 +345,7 @@ class MapMajorityTest {
 
         firewall.forEach(Fault::end);
         fleet.simulation.sleep(ofSeconds(15));
-        assertThat(fleet.data).allMatch(member -> isReady(member) && fleet.size(member, "map") == 0);
+        assertThat(fleet.data).allMatch(member -> isReady(member) && fleet.size(member, Fleet.SESSIONS) == 0);
     }
 
     @Test
@@ -366,7 +378,6 @@ class MapMajorityTest {
             fleet.simulation.sleep(ofSeconds(2));
             long idle = peerPortBytes(fleet, () -> {});
 
-            System.out.println("BYTES " + unused + " " + used + " " + idle);
             assertThat(used).isGreaterThan(2 * unused);
             assertThat(idle).isLessThanOrEqualTo(unused * 11 / 10);
         });

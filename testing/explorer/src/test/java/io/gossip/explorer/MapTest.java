@@ -72,27 +72,37 @@ class MapTest {
                 .toList());
     }
 
-    /** With the default settings, the clear succeeds once the peer counts as unreachable. Otherwise it times out. */
+    /** {@return the result of a clear in several batches, just before which the other member of a pair is paused} */
+    private static Future<Void> clearBesideAPausedPeer(Simulation simulation, List<Member> pair) {
+        simulation.await(call(pair.get(0), map -> forKeys(2_500, key -> map.put(key, KILOBYTE))));
+        pair.get(1).pause();
+        Future<Void> clear = call(pair.get(0), AsyncMap::clear);
+        simulation.await(clear::isComplete);
+        return clear;
+    }
+
+    @Test
+    void aClearThatNoPeerAcknowledgesRemovesEveryKeyAfterTheVerdict() {
+        Simulation.run(1, simulation -> {
+            List<Member> members = cluster(simulation, 2, options -> options);
+
+            assertThat(clearBesideAPausedPeer(simulation, members).cause()).isNull();
+
+            int left = simulation.await(call(members.get(0), AsyncMap::size));
+            assertThat(left).isZero();
+        });
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"CURRENT", "NONE"})
-    void aClearThatNoPeerAcknowledgesHasRemovedEveryKeyAtTheWriter(Defaults defaults) {
+    void aClearThatLosesItsMajorityTimesOutAndDoesNotDenyItsEffect(Defaults defaults) {
         Simulation.run(1, simulation -> {
             List<Member> members =
                     cluster(simulation, 2, options -> defaults.applyTo(options).setPhiThreshold(1_000));
-            Member writer = members.get(0);
-            simulation.await(call(writer, map -> forKeys(2_500, key -> map.put(key, KILOBYTE))));
-            members.get(1).pause();
 
-            Future<Void> clear = call(writer, AsyncMap::clear);
-            simulation.await(clear::isComplete);
-
-            if (defaults == Defaults.NONE) {
-                assertThat(clear.cause()).isInstanceOf(TimeoutException.class);
-            } else {
-                assertThat(clear.cause()).isNull();
-            }
-            int left = simulation.await(call(writer, AsyncMap::size));
-            assertThat(left).isZero();
+            assertThat(clearBesideAPausedPeer(simulation, members).cause())
+                    .isInstanceOf(TimeoutException.class)
+                    .hasMessageNotContaining("had no effect");
         });
     }
 

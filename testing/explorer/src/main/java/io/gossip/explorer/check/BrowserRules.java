@@ -55,7 +55,7 @@ record BrowserRules(History history, Exemptions exemptions) {
                     boolean isChange = change.purpose != Purpose.READ;
                     verdict.judge(
                             isChange && (ending != History.NEVER || change.refused >= expiry(session, change)),
-                            Harm.STALE_READ,
+                            Harm.LOST_CHANGE,
                             isChange && expires(change)
                                     ? sinceLogin(session.get(0), change, change, change.refused)
                                     : null,
@@ -92,13 +92,13 @@ record BrowserRules(History history, Exemptions exemptions) {
      * expire at a member that its renewals did not reach.
      */
     private void checkChange(List<Visit> session, Visit change, Visit read, Verdict verdict) {
-        Reason reason = change.purpose == Purpose.APPEND || expires(change)
-                ? sinceLogin(session.get(0), change, read, read.loaded)
-                : forMiss(change, read, read.loaded);
+        boolean mayBeLost = change.purpose == Purpose.APPEND || expires(change);
+        Reason reason =
+                mayBeLost ? sinceLogin(session.get(0), change, read, read.loaded) : forMiss(change, read, read.loaded);
         verdict.judge(
                 finds(read, change)
                         || session.stream().anyMatch(rival -> mayReplace(rival, change) && finds(read, rival)),
-                Harm.STALE_READ,
+                mayBeLost ? Harm.LOST_CHANGE : Harm.STALE_READ,
                 reason,
                 () -> change + ". Then " + read);
     }

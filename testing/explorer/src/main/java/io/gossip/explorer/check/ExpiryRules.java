@@ -72,7 +72,8 @@ final class ExpiryRules {
                     && between.stream().allMatch(clear -> forGroups(clear, read, exemptions) != null)) {
                 reason = forGroups(between.get(0), read, exemptions);
             }
-            Harm harm = reason == null ? Harm.STALE_READ : Harm.LOST_CONSISTENT_DATA;
+            Harm missed = isCleared || isValid ? Harm.STALE_READ : Harm.LATE_EXPIRY;
+            Harm harm = reason == null ? missed : Harm.LOST_CONSISTENT_DATA;
             if (reason == null && put.isConsistent() && !isCertain) {
                 reason = Reason.DISK_BROKEN.when(overdueMillis <= downMillis(put, read, history));
             }

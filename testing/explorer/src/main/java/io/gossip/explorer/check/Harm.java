@@ -7,6 +7,10 @@ public enum Harm {
     MISSED_WRITE,
     /** A read missed an acknowledged write that another member had. */
     STALE_READ,
+    /** A change of a session lost to a concurrent one, or a renewal did not keep the session alive. */
+    LOST_CHANGE,
+    /** A read found an entry after its time to live. */
+    LATE_EXPIRY,
     /** A read missed an acknowledged write that was lost. */
     LOST_SESSION,
     /** A read found a session whose removal was lost. */

@@ -6,7 +6,10 @@ import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Action;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 record Majorities(History history, Faults faults) {
     /** A member that was lost in silence counts for this much running time. It includes the margin beyond the promised outage. */
     private static final long LOST_MILLIS = 36_000;
+
+    private static final Set<Action> BREAK_CONNECTIONS = EnumSet.of(Action.BLOCK_PEER_PORT, Action.DROP_CONNECTION);
+
+    private record Silence(double from, double to, double repaired) {}
 
     /** The data members that a member certainly reaches, including itself, and those that it may miss. */
     private record Count(int reached, int missing) {}
@@ -70,7 +77,16 @@ record Majorities(History history, Faults faults) {
         }
         List<Life> ofWriter = counted(writer, from, to);
         List<Life> ofReader = counted(reader, from, to);
-        return Reason.PAIR.when(ofWriter.size() < 3 || ofReader.size() < 3);
+        if (ofWriter.size() < 3 || ofReader.size() < 3) {
+            return Reason.PAIR;
+        }
+        long disputed = history.dataLives().stream()
+                .filter(other -> !other.equals(writer) && !other.equals(reader) && other.started <= to)
+                .filter(other ->
+                        other.ended > from || mayStillCount(writer, other, from) || mayStillCount(reader, other, from))
+                .filter(other -> !ofWriter.contains(other) || !ofReader.contains(other))
+                .count();
+        return Reason.DIFFERENT_MEMBERS.when(disputed >= 2);
     }
 
     /** {@return whether a member may have acknowledged a write in an interval without a second copy} */
@@ -104,25 +120,44 @@ record Majorities(History history, Faults faults) {
         double since = 0;
         double until = Double.NEGATIVE_INFINITY;
         double repaired = Double.NEGATIVE_INFINITY;
-        for (Disturbance fault : faults.on(life, other)) {
-            if (fault.from() > to || !silences(fault)) {
-                continue;
-            }
-            since = fault.from() > repaired ? fault.from() : since;
-            until = Math.max(until, Math.min(fault.to(), to));
-            repaired = Math.max(repaired, Faults.repaired(fault));
+        for (Silence silence : silences(life, other)) {
+            since = silence.from() > repaired ? silence.from() : since;
+            until = Math.max(until, Math.min(silence.to(), to));
+            repaired = Math.max(repaired, silence.repaired());
             double frozenMillis = faults.frozenMillis(List.of(life), Majorities::freezesNode, since, until, 0);
-            if (repaired >= from && until > since + frozenMillis + Hiccup.MAX_ABSENCE_MILLIS) {
+            if (silence.from() <= to && repaired >= from && until > since + frozenMillis + Hiccup.MAX_ABSENCE_MILLIS) {
                 return true;
             }
         }
         return false;
     }
 
-    /** A member that is heard by gossip, or over TCP, is not silent. So one blocked port makes no partition, however long it lasts. */
-    private static boolean silences(Disturbance fault) {
-        Action action = fault.step().action();
-        return Faults.hides(fault.step()) && action != Action.BLOCK_GOSSIP && action != Action.DELAY;
+    /**
+     * {@return when two members heard each other neither by gossip nor over TCP, in the order of the beginning} One blocked port is no
+     * silence. But members connect only to those that gossip shows live, so a connection that breaks stays broken while gossip is blocked.
+     */
+    private List<Silence> silences(Life one, Life other) {
+        List<Silence> silences = new ArrayList<>();
+        double disconnectedUntil = Double.NEGATIVE_INFINITY;
+        double blockedUntil = Double.NEGATIVE_INFINITY;
+        for (Disturbance fault : faults.on(one, other)) {
+            Action action = fault.step().action();
+            boolean isBlock = action == Action.BLOCK_GOSSIP;
+            boolean isSilent = Faults.hides(fault.step()) && !isBlock && action != Action.DELAY;
+            if (isSilent) {
+                silences.add(new Silence(fault.from(), fault.to(), Faults.repaired(fault)));
+            }
+            if (isBlock) {
+                blockedUntil = Math.max(blockedUntil, fault.to());
+            } else if (isSilent || (Faults.hitsData(fault) && BREAK_CONNECTIONS.contains(action))) {
+                disconnectedUntil = Math.max(disconnectedUntil, Faults.repaired(fault));
+            }
+            if (fault.from() <= Math.min(blockedUntil, disconnectedUntil)) {
+                disconnectedUntil = Math.max(disconnectedUntil, blockedUntil + Faults.RECONNECT_MILLIS);
+                silences.add(new Silence(fault.from(), blockedUntil, blockedUntil + Faults.RECONNECT_MILLIS));
+            }
+        }
+        return silences;
     }
 
     private static boolean freezesNode(Action action) {

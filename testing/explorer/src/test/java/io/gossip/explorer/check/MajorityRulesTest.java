@@ -58,6 +58,35 @@ class MajorityRulesTest extends ForgedHistory {
         assertFails(Checker.DURABILITY);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"BLOCK_PEER_PORT", "ISOLATE"})
+    void blockedGossipIsAPartitionFromTheLossOfTheConnectionOn(Action action) {
+        disturb(Action.BLOCK_GOSSIP, 2, 0, 50, 100);
+        disturb(action, 2, 0, 100, 12);
+        readStale(130.001);
+        assertExcused(Checker.DURABILITY, Reason.LONG_PARTITION);
+
+        history.operations.clear();
+        readStale(130);
+        assertFails(Checker.DURABILITY);
+    }
+
+    @Test
+    void majoritiesOverlapUnlessTwoMembersHaveComeOrGone() {
+        disturb(Action.ISOLATE, 2, 0, 50, 20);
+        readStale(58);
+        Life fourth = start(4, 55);
+        assertFails(Checker.DURABILITY);
+
+        Life fifth = start(5, 55);
+        assertExcused(Checker.DURABILITY, Reason.DIFFERENT_MEMBERS);
+
+        history.lives.removeAll(List.of(fourth, fifth));
+        start(4, 40);
+        start(5, 40);
+        assertFails(Checker.DURABILITY);
+    }
+
     @Test
     void aPairMayReadStaleInAnyOutage() {
         disturb(Action.ISOLATE, 2, 0, 50, 10);
