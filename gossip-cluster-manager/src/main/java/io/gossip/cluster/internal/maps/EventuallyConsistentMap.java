@@ -13,7 +13,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -55,27 +54,27 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
 
     @Override
     public Future<Void> clear() {
-        return encodedKeys().compose(keys -> removeAll(keys.iterator(), this::removeEncoded, new AtomicReference<>()));
+        return encodedKeys().compose(keys -> removeAll(keys.iterator(), this::removeEncoded));
     }
 
-    /** A timeout of the replication says that this member has the write, so it is reported after all keys are removed. */
-    static Future<Void> removeAll(
-            Iterator<String> keys, Function<String, Future<?>> remove, AtomicReference<@Nullable Throwable> timeout) {
+    /** The timeout of one removal describes only that key, so it becomes the cause of a failure that describes them all. */
+    static Future<Void> removeAll(Iterator<String> keys, Function<String, Future<?>> remove) {
         if (!keys.hasNext()) {
-            Throwable failure = timeout.get();
-            return failure == null ? Future.succeededFuture() : Future.failedFuture(failure);
+            return Future.succeededFuture();
         }
         List<Future<?>> batch = new ArrayList<>();
         while (keys.hasNext() && batch.size() < REMOVALS_PER_BATCH) {
-            batch.add(remove.apply(keys.next()).recover(failure -> {
-                if (!(failure instanceof TimeoutException) || failure instanceof HeldOperations.NotStartedException) {
-                    return Future.failedFuture(failure);
-                }
-                timeout.compareAndSet(null, failure);
-                return Future.succeededFuture();
-            }));
+            batch.add(remove.apply(keys.next()));
         }
-        return Future.all(batch).compose(removed -> removeAll(keys, remove, timeout));
+        return Future.all(batch)
+                .compose(
+                        removed -> removeAll(keys, remove),
+                        failure -> Future.failedFuture(
+                                failure instanceof TimeoutException
+                                        ? new TimeoutException("Cannot clear the map: a removal timed out, so only"
+                                                        + " some entries may have been removed. Repeat the call")
+                                                .initCause(failure)
+                                        : failure));
     }
 
     @Override

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * that set, but majorities still overlap while their sets differ by one member.
  *
  * <p>A party is dropped when it is gone, or after a long partition, in which both sides then work. A pair has no majority without both
- * members, so it trusts the failure detector. A party that gossip shows live is never dropped.
+ * members, so it trusts the failure detector, unless the verdict dates from an outage that cost this member its majority.
+ * A party that gossip shows live is never dropped.
  *
  * <p>Blocked ports can therefore leave every side without a majority for good. Gossip still works then, so the members rank the voters
  * by their {@link Standing}, and then by age. A member without a majority that cannot reach the first one stands aside, which leaves
@@ -37,6 +38,9 @@ final class Quorum {
     /** The longest notice, over several pauses, or for gossip to revive a party that is back. */
     private static final long MAX_NOTICE_MILLIS = 3_000;
 
+    /** After a suspend, the connections may have to be opened again before lifetimes can be compared. */
+    static final long SUSPEND_CHECK_MILLIS = 5_000;
+
     private static final Comparator<NodeIdentity> BY_AGE =
             Comparator.comparingLong(NodeIdentity::generation).thenComparing(Comparator.naturalOrder());
     private static final Comparator<Party> BY_RANK = Comparator.<Party, Standing>comparing(party -> party.standing)
@@ -45,6 +49,12 @@ final class Quorum {
     private final Party self;
     private final Map<NodeIdentity, Party> parties = new LinkedHashMap<>();
     private boolean isInContact = true;
+
+    /** Whether this member had a majority until it became a pair, or has seen its partner alive since. */
+    private boolean trustsVerdict = true;
+
+    private boolean awaitsPulls;
+    private long pullsDueMillis;
     private boolean isNoticeOpen;
     private long noticeStartMillis;
     private long noticeEndMillis;
@@ -80,9 +90,18 @@ final class Quorum {
         return isMajority(condition, false);
     }
 
-    /** Like {@link #isMajority(Predicate)}, but shortly after a pause, the parties that may have become voters meanwhile count too. */
+    /**
+     * Like {@link #isMajority(Predicate)}, but shortly after a pause, the parties that may have become voters meanwhile count too.
+     * This member must then also have pulled from all live voters, because only one that kept running knows what has expired.
+     */
     boolean isMajorityAfterPause(Predicate<Party> condition) {
-        return isMajority(condition, false) && (!isNoticeOpen || isMajority(condition, true));
+        return isMajority(condition, false)
+                && (!isNoticeOpen || isMajority(condition, true))
+                && (!awaitsPulls || parties.values().stream().noneMatch(Quorum::lacksPull));
+    }
+
+    private static boolean lacksPull(Party party) {
+        return party.contact == Contact.LIVE && isVoter(party) && (party.link == null || !party.link.isCurrent());
     }
 
     private boolean isMajority(Predicate<Party> condition, boolean countsUnready) {
@@ -104,7 +123,12 @@ final class Quorum {
         return isInContact;
     }
 
+    /** {@return whether the failure detector decides about the only other ready member} */
     boolean isPair() {
+        return trustsVerdict && hasOneReadyParty();
+    }
+
+    private boolean hasOneReadyParty() {
         int ready = 0;
         for (Party party : parties.values()) {
             ready += party.isReady ? 1 : 0;
@@ -118,11 +142,13 @@ final class Quorum {
     }
 
     /** Records the end of a pause, and the members that were dead before it but may be running. */
-    void resumed(List<NodeIdentity> silent, long nowMillis) {
+    void resumed(List<NodeIdentity> silent, boolean wasSuspended, long nowMillis) {
         silent.forEach(identity -> admit(identity, nowMillis));
         noticeStartMillis = isNoticeOpen ? noticeStartMillis : nowMillis;
         isNoticeOpen = true;
         prolongNotice(nowMillis + NOTICE_MILLIS);
+        pullsDueMillis = Math.max(pullsDueMillis, wasSuspended ? nowMillis + SUSPEND_CHECK_MILLIS : noticeEndMillis);
+        awaitsPulls = true;
     }
 
     /** Prolongs an open notice, as far as that is allowed. */
@@ -138,11 +164,13 @@ final class Quorum {
      */
     boolean review(long completedSequence, long nowMillis) {
         isNoticeOpen &= nowMillis < noticeEndMillis;
+        awaitsPulls &= nowMillis < pullsDueMillis;
         boolean wasPair = isPair();
         parties.values().forEach(party -> party.isDropped = hasParted(party, wasPair, nowMillis));
         boolean hasDropped = parties.values().removeIf(party -> party.isDropped);
         boolean isAhead = false;
         for (Party party : parties.values()) {
+            trustsVerdict |= party.isReady && party.contact != Contact.DEAD;
             if (party.contact == Contact.BLOCKED) {
                 party.blockedAtMillis = nowMillis;
                 isAhead |= party.isReady && party.confirmedSequence < completedSequence;
@@ -156,6 +184,7 @@ final class Quorum {
         boolean isPair = isPair();
         isInContact = isMajority(party ->
                 party.contact != Contact.BLOCKED && (isPair || nowMillis - party.heardAtMillis < SILENT_MILLIS));
+        trustsVerdict = hasOneReadyParty() ? trustsVerdict : isInContact;
         if (!isInContact && isFirstVoterBlocked()) {
             self.standing = Standing.ASIDE;
         }

@@ -106,6 +106,34 @@ class QuorumTest {
         assertThat(quorum.standing()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"LIVE, true", "DEAD, false"})
+    void aPairTrustsAnEarlierVerdictOnlyIfThisMemberHadAMajority(Contact withLeaver, boolean isDropped) {
+        add(1, Contact.DEAD, Standing.LEVEL);
+        Party leaver = add(2, withLeaver, Standing.LEVEL);
+        leaver.heardAtMillis = withLeaver == Contact.LIVE ? 10_000 : 0;
+        quorum.review(0, 10_000);
+
+        leaver.contact = Contact.GONE;
+        quorum.review(0, 10_100);
+        quorum.review(0, 10_200);
+
+        assertThat(quorum.parties()).hasSize(isDropped ? 0 : 1);
+        assertThat(quorum.isInContact()).isEqualTo(isDropped);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1000", "true, 5000"})
+    void afterAPauseAMajorityWaitsForThePullsFromTheOtherLiveVoters(boolean wasSuspended, long millis) {
+        add(1, Contact.LIVE, Standing.LEVEL);
+        quorum.resumed(List.of(), wasSuspended, 0);
+
+        quorum.review(0, millis - 1);
+        assertThat(quorum.isMajorityAfterPause(party -> true)).isFalse();
+        quorum.review(0, millis);
+        assertThat(quorum.isMajorityAfterPause(party -> true)).isTrue();
+    }
+
     @Test
     void silenceCostsTheMajorityExceptInAPair() {
         add(1, Contact.LIVE, Standing.LEVEL);
@@ -119,7 +147,7 @@ class QuorumTest {
 
     @Test
     void aMemberThatWasDeadOrJoiningCountsOnlyShortlyAfterAPause() {
-        quorum.resumed(List.of(member(1)), 0);
+        quorum.resumed(List.of(member(1)), false, 0);
         quorum.admit(member(1), 0).contact = Contact.DEAD;
 
         quorum.review(0, Quorum.NOTICE_MILLIS - 1);
@@ -132,8 +160,8 @@ class QuorumTest {
 
     @Test
     void joiningMembersNeverMakeUpForVoters() {
-        add(1, Contact.LIVE, Standing.LEVEL);
-        quorum.resumed(List.of(member(6), member(7)), 0);
+        add(1, Contact.BLOCKED, Standing.LEVEL);
+        quorum.resumed(List.of(member(6), member(7)), false, 0);
 
         assertThat(quorum.isMajorityAfterPause(party -> !party.isReady)).isFalse();
     }
