@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** Another data member that may be serving. The replica keeps the facts current, and {@link ReadLeases} owns the rest. */
 final class Party {
     enum Contact {
-        /** Gossip or its connection shows that it runs. */
+        /** The failure detector takes it for live, or its connection shows that it runs. */
         LIVE,
-        /** Gossip shows it live, but it has had no connection for some seconds. */
+        /** It goes on gossiping, but has had no connection for some seconds. */
         BLOCKED,
         /** Neither shows that it runs, but it may be behind a partition. */
         DEAD,

@@ -99,6 +99,20 @@ class LeasedReplicasTest {
     }
 
     @Test
+    void aSilentMemberIsNotTakenForOneWithABlockedPort() {
+        List<Member> members = start(2);
+        Member younger = members.get(1);
+        cluster.isolate(younger);
+        younger.resetConnections();
+
+        cluster.run(7_000);
+
+        assertThat(younger.replica.status().unreachablePeers()).hasSize(1);
+        assertThat(younger.replica.status().blockedPeers()).isEmpty();
+        assertThat(younger.replica.standing()).isEqualTo(Standing.LEVEL);
+    }
+
+    @Test
     void oneHalfOfAnEvenSplitServes() {
         List<Member> members = start(4);
         members.subList(0, 2).forEach(one -> members.subList(2, 4).forEach(other -> cluster.block(one, other)));
