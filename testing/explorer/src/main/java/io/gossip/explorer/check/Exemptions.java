@@ -88,6 +88,8 @@ public final class Exemptions {
         NO_COPY_SURVIVED,
         /** The configured seed addresses led to no member of the earlier group, whose members could not reach the founder either. */
         SEEDS_MISLED,
+        /** No member served, and none ran at two or more literal seed addresses, which were at least half of them. */
+        SEEDS_MOVED,
         /** The founder had {@code quorum-recovery=available}, and no working group. */
         FORCED_RECOVERY,
         /** An operator restarted the group. {@link Checker#RECOVERY} judges whether that should have been needed. */

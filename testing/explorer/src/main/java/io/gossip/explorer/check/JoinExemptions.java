@@ -40,6 +40,16 @@ final class JoinExemptions {
         return Reason.SEED_UNREACHABLE.when(isHidden(join) && !mustBeHeld(join.life(), join.life().passedReadiness));
     }
 
+    /** {@return why members may be held at a time, although no fault remains} Two silent addresses look like a cluster out of reach, unless a majority responds. */
+    @Nullable
+    Reason forLastingHold(double time) {
+        long vacant = history.seedAddresses.stream()
+                .filter(address -> history.lives.stream()
+                        .noneMatch(life -> life.address.equals(address) && life.started < time && life.ended >= time))
+                .count();
+        return Reason.SEEDS_MOVED.when(!history.isOrdinary && vacant >= 2 && 2 * vacant >= history.seedAddresses.size());
+    }
+
     /** {@return whether a member must be held at a time: its seed name lists two serving members, and it has met neither them nor a majority} */
     boolean mustBeHeld(Life life, double time) {
         StartHold level = life.options.getStartHold();

@@ -302,11 +302,11 @@ final class ProgressExemptions {
                         .anyMatch(life -> life.address.equals(lost.address) && life.serves(time, time));
     }
 
-    /** {@return whether no member runs at a seed address, or at that of a member that a running one has met, and has not seen leave} */
+    /** {@return whether no member runs at a seed address, or at that of a member that a running one has met, and has not seen leave} A plain seed node has met them all. */
     private boolean hasSilentAddress(double time) {
         Stream<String> unaccounted = history.lives.stream()
                 .filter(life -> life.ended <= time && (life.hasCrashed() || isCutOff(life, life.leaving, life.ended)))
-                .filter(life ->
+                .filter(life -> history.plainSeed != null ||
                         history.lives.stream().anyMatch(other -> other.ended > time && other.met.containsKey(life)))
                 .map(life -> life.address);
         return Stream.concat(history.seedAddresses.stream(), unaccounted)

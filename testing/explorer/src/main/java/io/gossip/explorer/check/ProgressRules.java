@@ -127,6 +127,14 @@ final class ProgressRules {
         verdict.check(
                 recovery.lastingTrouble() == null,
                 () -> "The cluster never recovered" + since + recovery.lastingTrouble());
+        if (history.seedsCorrected != History.NEVER) {
+            verdict.judge(
+                    false,
+                    Harm.OPERATOR_NEEDED,
+                    exemptions.joins.forLastingHold(history.seedsCorrected),
+                    () -> "All members were held until an operator removed seed nodes at "
+                            + History.format(history.seedsCorrected));
+        }
         if (recovery.operatorActed() != History.NEVER) {
             verdict.judge(
                     false,

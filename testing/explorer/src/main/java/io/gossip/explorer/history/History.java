@@ -124,6 +124,9 @@ public final class History {
 
     public @Nullable Recovery recovery;
 
+    /** When an operator removed seed addresses, because all data members were held. */
+    public double seedsCorrected = NEVER;
+
     /** When the run ended. */
     public double ended = NEVER;
 

@@ -215,6 +215,32 @@ final class Cluster {
         }
     }
 
+    /**
+     * Does what a held member's log asks for if its seed nodes have moved: removes their addresses, and restarts the held members.
+     *
+     * @return false if a data member serves, or every seed address still belongs to a member
+     */
+    boolean correctSeeds() {
+        List<String> remaining = hosts.values().stream()
+                .map(Host::gossipAddress)
+                .filter(options.getSeedNodes()::contains)
+                .sorted()
+                .toList();
+        List<Application> held = data();
+        if (history.seedAddresses.isEmpty()
+                || remaining.size() == options.getSeedNodes().size()
+                || !held.stream().allMatch(Application::isStartHeld)) {
+            return false;
+        }
+        simulation.timeline().note("an operator reduces the seed nodes to " + remaining);
+        history.seedsCorrected = now();
+        options.setSeedNodes(remaining);
+        held.forEach(this::stop);
+        held.forEach(application -> simulation.await(application.member()::hasEnded));
+        held.forEach(application -> start(application.life().member, false));
+        return true;
+    }
+
     /** Starts a member on the host of another that has ended, if neither a fault nor a seed list depends on who has which. */
     boolean startAt(int number, int other) {
         if (!running.containsKey(number)

@@ -23,8 +23,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a cluster back after the last step, as its operator would with the manual: it starts the missing members, waits, and restarts the
- * Raft group if nothing else helps. It only records what was needed. The checkers decide whether that was acceptable.
+ * Brings a cluster back after the last step, as its operator would with the manual: it starts the missing members, waits, removes seed
+ * nodes that have moved, and restarts the Raft group if nothing else helps.
+ * It only records what was needed. The checkers decide whether that was acceptable.
  */
 final class Operator {
     /** How long the operator waits beyond the bound, before it restarts the group. */
@@ -56,6 +57,10 @@ final class Operator {
         healed = cluster.now();
 
         String trouble = awaitHealth(SETTLE_MILLIS);
+        if (trouble != null && cluster.correctSeeds()) {
+            healed = cluster.now();
+            trouble = awaitHealth(SETTLE_MILLIS);
+        }
         String lasting = trouble;
         if (lasting != null) {
             lasting = awaitHealth(PATIENCE_MILLIS);

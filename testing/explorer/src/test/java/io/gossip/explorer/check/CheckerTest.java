@@ -981,6 +981,31 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void aBootstrapAlsoWaitsForAVoterThatOnlyAPlainSeedNodeRemembers() {
+        List.of(one, two, three).forEach(life -> end(life, 50, Ending.CRASHED));
+        startAlone(4, 60);
+        recover("no group", true, 190_000, null);
+        assertFails(Checker.RECOVERY);
+
+        history.plainSeed = new Life(0, "seed", "address 0", 0);
+        assertExcused(Checker.RECOVERY, Reason.BOOTSTRAP_WAIT);
+    }
+
+    @Test
+    void aHoldNeedsAnOperatorOnlyIfHalfOfTheSeedAddressesAndAtLeastTwoAreVacant() {
+        history.seedAddresses.addAll(List.of(one.address, "vacant"));
+        history.seedsCorrected = 90_000;
+        recover(null, false, History.NEVER, null);
+        assertFails(Checker.RECOVERY);
+
+        history.seedAddresses.add("also vacant");
+        assertExcused(Checker.RECOVERY, Reason.SEEDS_MOVED);
+
+        history.seedAddresses.addAll(List.of(two.address, three.address));
+        assertFails(Checker.RECOVERY);
+    }
+
+    @Test
     void noExceptionEscapesButTheKnownOneOfVertx() {
         history.bugs.add(new History.Bug(one, "Promise already completed at OutboundConnection.writeMessage"));
         assertExcused(Checker.EXCEPTIONS, Reason.COMPLETED_TWICE_BY_VERTX);
