@@ -47,7 +47,8 @@ final class JoinExemptions {
                 .filter(address -> history.lives.stream()
                         .noneMatch(life -> life.address.equals(address) && life.started < time && life.ended >= time))
                 .count();
-        return Reason.SEEDS_MOVED.when(!history.isOrdinary && vacant >= 2 && 2 * vacant >= history.seedAddresses.size());
+        return Reason.SEEDS_MOVED.when(
+                !history.isOrdinary && vacant >= 2 && 2 * vacant >= history.seedAddresses.size());
     }
 
     /** {@return whether a member must be held at a time: its seed name lists two serving members, and it has met neither them nor a majority} */

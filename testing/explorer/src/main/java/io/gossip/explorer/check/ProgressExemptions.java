@@ -306,8 +306,8 @@ final class ProgressExemptions {
     private boolean hasSilentAddress(double time) {
         Stream<String> unaccounted = history.lives.stream()
                 .filter(life -> life.ended <= time && (life.hasCrashed() || isCutOff(life, life.leaving, life.ended)))
-                .filter(life -> history.plainSeed != null ||
-                        history.lives.stream().anyMatch(other -> other.ended > time && other.met.containsKey(life)))
+                .filter(life -> history.plainSeed != null
+                        || history.lives.stream().anyMatch(other -> other.ended > time && other.met.containsKey(life)))
                 .map(life -> life.address);
         return Stream.concat(history.seedAddresses.stream(), unaccounted)
                 .anyMatch(address ->
