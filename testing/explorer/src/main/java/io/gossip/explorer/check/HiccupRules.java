@@ -66,7 +66,22 @@ record HiccupRules(History history, Exemptions exemptions) {
         boolean hasWaited = operation.kind != Operation.Kind.SESSION_GET
                 && operation.returned - operation.invoked >= HOLDER_MILLIS
                 && exemptions.majorities.lacksMajority(operation.life, operation.invoked, operation.returned);
-        return hasWaited && !operation.hasSucceeded() ? forHolder(operation, hiccup) : null;
+        if (!hasWaited || operation.hasSucceeded()) {
+            return null;
+        }
+        return hasLostLockAndGroup(operation.life, operation.invoked) ? Reason.HELD_LOCK : forHolder(operation, hiccup);
+    }
+
+    /** A lost lock counts until its member reaches the group again, and sessions go on while the group lacks its quorum. */
+    private boolean hasLostLockAndGroup(Life life, double time) {
+        return history.holds.stream()
+                .filter(hold -> hold.life.equals(life) && hold.wasRevoked && hold.to() <= time)
+                .anyMatch(hold -> history.operations.stream()
+                        .noneMatch(other -> other.life.equals(life)
+                                && other.kind.isConsistent()
+                                && other.hasSucceeded()
+                                && other.invoked > hold.to()
+                                && other.returned < time));
     }
 
     private @Nullable Reason forHolder(Operation operation, Hiccup hiccup) {

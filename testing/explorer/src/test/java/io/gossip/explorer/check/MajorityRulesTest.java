@@ -7,6 +7,7 @@ import static io.gossip.explorer.history.Operation.Kind.SESSION_PUT;
 import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.CacheCall;
 import io.gossip.explorer.history.CacheCall.Method;
+import io.gossip.explorer.history.Hold;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
@@ -229,6 +230,19 @@ class MajorityRulesTest extends ForgedHistory {
             disturb(Action.ISOLATE, 2, 0, 45, 20);
         }
 
+        assertFails(Checker.WAITING_OPERATIONS);
+    }
+
+    @Test
+    void aLostLockLimitsWritesOnlyUntilItsMemberReachesTheGroupAgain() {
+        Hold hold = hold(one, 1, 10, 20);
+        hold.wasRevoked = true;
+        hold.finished = hold.released;
+        disturb(Action.ISOLATE, 1, 0, 145, 20);
+        fail(one, 150, SESSION_PUT, null).returned = 158_000;
+        assertExcused(Checker.WAITING_OPERATIONS, Reason.HELD_LOCK);
+
+        succeed(one, 30, Operation.Kind.MAP_GET, null, null);
         assertFails(Checker.WAITING_OPERATIONS);
     }
 }
