@@ -3,6 +3,7 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.junit.internal.simulation.Host;
@@ -122,6 +123,21 @@ class PlainVerticlesTest {
             app.deploy(second, JsonObject.of("useManagerNode", false));
 
             assertThat(second.node().self().nodeId()).isNotEqualTo("shop");
+        });
+    }
+
+    @Test
+    void aSecondMemberJoinsAManagerOnTheLoopbackAndIsWarnedThatItFindsNoOthers() {
+        Simulation.run(1, simulation -> {
+            Member process = simulation.addHost("laptop").start(new GossipNodeOptions());
+            simulation.await(process.ready());
+            GossipVerticle second = new GossipVerticle(new GossipOptions());
+
+            simulation.await(process.call(vertx -> vertx.deployVerticle(second)));
+            simulation.sleep(Duration.ofSeconds(5));
+
+            assertThat(simulation.await(second.node().liveNodes())).hasSize(2);
+            assertThat(simulation.timeline().toString()).contains("at most the members on the loopback");
         });
     }
 
