@@ -79,6 +79,10 @@ public enum Checker {
     OFFER_STATES,
     /** Once a drain has completed, no member that its owner knew and reached sends a call to that server, until it is resumed. */
     DRAINS,
+    /** While a consumer is ready, no request goes to one that is drained, failing or withdrawn. */
+    CONSUMER_ROUTING,
+    /** A request to an offered consumer is handled at most once. No drain, failing check, redeployment or graceful stop fails it. */
+    CONSUMER_REQUESTS,
     /** A call to a service is handled at most once: once if it succeeds, and never if it is reported as not sent. */
     CALL_HANDLING,
     /** A call ends within its timeout, and fails only for a reason that the guide names. */
@@ -177,6 +181,8 @@ public enum Checker {
             case PROVIDERS -> new ProviderRules(history, exemptions.faults()).check();
             case OFFER_STATES -> OfferRules.checkStates(history);
             case DRAINS -> OfferRules.checkDrains(history, exemptions.faults());
+            case CONSUMER_ROUTING -> new ConsumerRules(history, exemptions.faults()).checkRouting();
+            case CONSUMER_REQUESTS -> new ConsumerRules(history, exemptions.faults()).checkRequests();
             case CALL_HANDLING -> new CallRules(history, exemptions.faults()).checkHandling();
             case CALL_FAILURES -> new CallRules(history, exemptions.faults()).checkFailures();
             case CALL_ROUTING -> new CallRules(history, exemptions.faults()).checkChoices();

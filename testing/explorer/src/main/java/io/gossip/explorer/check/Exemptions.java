@@ -106,6 +106,8 @@ public final class Exemptions {
         ADDRESS_REUSED,
         /** No process that the caller knew and reached offered the service. */
         NO_PROVIDER,
+        /** A consumer was registered, and the call that offers it had not completed. */
+        NOT_YET_OFFERED,
         /** One of two processes was replacing its {@code GossipVerticle}. */
         REDEPLOYED,
         /**

@@ -43,7 +43,7 @@ public enum Harm {
     WRONG_PROVIDERS,
     /** A call to a service failed. */
     FAILED_CALL,
-    /** A call went to a server that had been drained. */
+    /** A call went to a server or consumer that had been drained, or to a consumer that was not ready. */
     CALL_AFTER_DRAIN,
     /** An exception was logged. */
     EXCEPTION

@@ -2,6 +2,7 @@
 package io.gossip.explorer.check;
 
 import io.gossip.explorer.check.Exemptions.Reason;
+import io.gossip.explorer.history.BusCall;
 import io.gossip.explorer.history.Drain;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
@@ -23,8 +24,8 @@ final class OfferRules {
         Verdict verdict = new Verdict();
         for (StateView own : history.stateViews) {
             Stream.concat(own.intended().keySet().stream(), own.shown().keySet().stream())
-                    .filter(offer ->
-                            offer.life().equals(own.life()) && offer.name().equals(ServiceCall.SERVICE))
+                    .filter(offer -> offer.life().equals(own.life())
+                            && List.of(ServiceCall.SERVICE, BusCall.SERVICE).contains(offer.name()))
                     .distinct()
                     .forEach(offer -> {
                         List<String> intended = own.intended().getOrDefault(offer, List.of(ABSENT));

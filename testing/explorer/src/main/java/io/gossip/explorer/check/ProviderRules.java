@@ -25,7 +25,7 @@ final class ProviderRules {
     private static final long CATCH_UP_MILLIS = 10_000;
 
     /** Without samples of a member's heartbeats, the failure detector waits for eight initial intervals of 5 s. */
-    private static final long FIRST_DETECTION_MILLIS = 40_000 + SPREAD_MILLIS;
+    static final long FIRST_DETECTION_MILLIS = 40_000 + SPREAD_MILLIS;
 
     private final History history;
     private final Faults faults;

@@ -92,6 +92,8 @@ public final class History {
     public final List<Lookup> lookups = new ArrayList<>();
     public final List<StateView> stateViews = new ArrayList<>();
     public final List<ServiceCall> calls = new ArrayList<>();
+    public final List<Offering> consumers = new ArrayList<>();
+    public final List<BusCall> busCalls = new ArrayList<>();
 
     /** The same comparisons as {@link #joins}, at the time when the member first passed readiness. */
     public final List<Join> admissions = new ArrayList<>();

@@ -8,6 +8,10 @@ public final class Offering {
     public final int port;
     public final String version;
     public final double possible;
+
+    /** When its consumer was registered, if it began with that. */
+    public double registered = History.NEVER;
+
     public double due = History.NEVER;
     public double ending = History.NEVER;
     public double gone = History.NEVER;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.verticles;
 
+import io.gossip.explorer.history.BusCall;
 import io.gossip.explorer.history.Drain;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.ServiceCall;
@@ -28,7 +29,8 @@ final class Operator {
 
     /** The command is refused if the member has no such offer. */
     private Future<?> drain() {
-        Drain drain = new Drain(NAMES.get(site.random.nextInt(NAMES.size())), site.now());
+        boolean isOfBus = site.vertx().isClustered() && site.random.nextInt(3) == 0;
+        Drain drain = new Drain(isOfBus ? BusCall.SERVICE : NAMES.get(site.random.nextInt(NAMES.size())), site.now());
         site.life.drains.add(drain);
         return site.discovery()
                 .offers()

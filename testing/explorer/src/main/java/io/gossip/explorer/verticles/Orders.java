@@ -84,11 +84,7 @@ final class Orders {
     /** Adds the states that are right for this server once its checks have had time. */
     void addIntendedStates(Map<Lookup.Entry, List<String>> states) {
         if (!isWithdrawn) {
-            boolean isDrained =
-                    site.life.drains.stream().anyMatch(drain -> drain.hides(offering.name, site.now(), site.now()));
-            states.put(
-                    offering.entry(),
-                    isDrained ? List.of("drained") : isHealthy ? List.of("ready") : List.of("failing", "starting"));
+            states.put(offering.entry(), site.intendedStates(offering.name, isHealthy));
         }
     }
 

@@ -10,6 +10,7 @@ import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.explorer.check.Checker;
+import io.gossip.explorer.history.BusCall;
 import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
@@ -48,13 +49,14 @@ final class Site {
     final Life life;
     final History history;
     final SplittableRandom random;
-    final Caller caller = new Caller(this);
 
     private final Workload workload;
     private final Member member;
     private final Workload.Sidecar sidecar;
     private final Comparison comparison;
     private final Subscribers subscribers = new Subscribers();
+    private final Caller caller = new Caller(this);
+    private final Stock stock = new Stock(this);
     private final Lease lease = new Lease(this);
     private final Operator operator = new Operator(this);
     private final List<Orders> orders = new ArrayList<>();
@@ -91,6 +93,7 @@ final class Site {
                 () -> vertx.deployVerticle(caller),
                 this::deployMember,
                 this::addOrders,
+                () -> vertx.isClustered() ? stock.deploy() : Future.succeededFuture(),
                 () -> vertx.timer(random.nextInt(4) == 0 ? 2_500 : 1),
                 this::warmUp));
         steps.add(
@@ -163,6 +166,13 @@ final class Site {
         });
     }
 
+    void call() {
+        caller.call();
+        if (vertx().isClustered()) {
+            stock.call();
+        }
+    }
+
     /** Makes one random change. */
     void operate() {
         switch (random.nextInt(32)) {
@@ -199,7 +209,17 @@ final class Site {
                     return Future.succeededFuture();
                 });
             case 13 -> change(operator::act);
+            case 14, 15 -> changeStock(stock::replace);
+            case 16, 17 -> changeStock(stock::toggleHealth);
             default -> write();
+        }
+    }
+
+    private void changeStock(Supplier<Future<?>> step) {
+        if (vertx().isClustered()) {
+            change(step);
+        } else {
+            write();
         }
     }
 
@@ -328,19 +348,29 @@ final class Site {
 
     private void recordStates(Truth truth) {
         Map<Lookup.Entry, String> shown = new LinkedHashMap<>();
-        SERVICES.stream()
+        Stream.concat(SERVICES.stream(), Stream.of(BusCall.SERVICE))
                 .flatMap(name -> discovery().index().offers(name).stream())
                 .filter(offer -> truth.live().anyMatch(offer.member()::equals))
                 .forEach(offer -> shown.put(
                         new Lookup.Entry(
                                 lifeOf(offer.member()),
                                 offer.name(),
-                                offer.listing().provider().host(),
+                                offer.listing().isBus()
+                                        ? lifeOf(offer.member()).address + ":0"
+                                        : offer.listing().provider().host(),
                                 offer.listing().metadata().getOrDefault("version", "")),
                         offer.state().toString()));
         Map<Lookup.Entry, List<String>> intended = new LinkedHashMap<>();
         orders.forEach(each -> each.addIntendedStates(intended));
+        stock.addIntendedStates(intended);
         history.stateViews.add(new StateView(life, now(), shown, intended));
+    }
+
+    List<String> intendedStates(String service, boolean isHealthy) {
+        if (life.drains.stream().anyMatch(drain -> drain.hides(service, now(), now()))) {
+            return List.of("drained");
+        }
+        return isHealthy ? List.of("ready") : List.of("failing", "starting");
     }
 
     Life lifeOf(NodeIdentity identity) {

@@ -59,6 +59,7 @@ final class Truth {
 
     private List<Provider> offers(MemberPicture member) {
         return Stream.concat(member.entries(OFFERS).stream().map(entry -> entry.key()), Stream.of("service"))
+                .filter(key -> !key.endsWith("/bus")) // a consumer is in no list of servers
                 .flatMap(key -> member.value(key).stream())
                 .map(JsonObject::new)
                 .map(json -> new Provider(

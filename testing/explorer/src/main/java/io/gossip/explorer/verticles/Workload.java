@@ -93,7 +93,7 @@ public final class Workload {
                         switch (random.nextInt(isRush ? 12 : 4)) {
                             case 0 -> site::operate;
                             case 1 -> site::look;
-                            default -> site.caller::call;
+                            default -> site::call;
                         });
                 schedule(round);
             }
