@@ -32,8 +32,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -290,13 +292,13 @@ class CopiesOnOneHostTest {
         return port;
     }
 
-    /** Waits until each member has started, and lists all of these as live. */
+    /** Waits until each member has started, and lists exactly these as live. */
     private static void awaitCluster(Simulation simulation, List<Member> members) {
         members.forEach(member -> simulation.await(member.ready()));
-        List<NodeIdentity> all =
-                members.stream().map(member -> node(member).self()).toList();
+        Set<NodeIdentity> all =
+                members.stream().map(member -> node(member).self()).collect(Collectors.toSet());
         Predicate<Member> seesAll =
-                member -> simulation.await(node(member).liveNodes()).containsAll(all);
+                member -> Set.copyOf(simulation.await(node(member).liveNodes())).equals(all);
         for (int i = 0; i < 20 && !members.stream().allMatch(seesAll); i++) {
             simulation.sleep(ofSeconds(1));
         }

@@ -230,6 +230,18 @@ public final class MemberLifecycleRegistry {
                                 other.isLive() && IdentitySuccessionRule.hasTakenAddress(other.identity(), identity));
     }
 
+    /**
+     * Returns whether this node has taken a member's address. Peers still relay that member's last heartbeats, but do not send
+     * its keys to its own address, so this node would never learn of its leave. The mode that imitates chitchat does not check that.
+     */
+    boolean isOwnPredecessor(TrackedMember member) {
+        GossipAddress own = self.identity().gossipAddress();
+        return IdentitySuccessionRule.hasTakenAddress(self.identity(), member.identity())
+                && !own.isWildcard()
+                && own.port() != 0
+                && config.detector().rule() != DetectorRule.REFERENCE;
+    }
+
     /** With quick start, makes a member live as soon as its heartbeat arrives. Otherwise the next round decides. */
     public void tryBecomeLive(TrackedMember member, long listenedNanos, long nowNanos) {
         if (!startsQuickly()
@@ -242,6 +254,7 @@ public final class MemberLifecycleRegistry {
         }
         List<TrackedMember> others = nodeIds.of(member.identity());
         boolean isReplaced = IdentitySuccessionRule.hasTakenNodeId(self.identity(), member.identity())
+                || isOwnPredecessor(member)
                 || others.stream()
                         .anyMatch(other -> other.isLive()
                                 && other.maySucceed()

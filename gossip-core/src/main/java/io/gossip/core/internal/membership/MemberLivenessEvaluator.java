@@ -70,8 +70,12 @@ public final class MemberLivenessEvaluator {
     }
 
     private void evaluate(TrackedMember member, double phi, boolean beats, long nowNanos) {
-        boolean live =
-                beats && !member.isRetired() && !member.isLeaving() && !member.isGone() && !member.isUnreachable();
+        boolean live = beats
+                && !member.isRetired()
+                && !member.isLeaving()
+                && !member.isGone()
+                && !member.isUnreachable()
+                && !members.isOwnPredecessor(member);
         if (live && !member.isLive()) {
             members.becomeLive(member, nowNanos);
         } else if (!live && member.isLive()) {
