@@ -283,6 +283,35 @@ class BusOfferTest {
         });
     }
 
+    /** The last two keys of a consumer can go in one step. The node and the routes of the bus see that in different turns. */
+    @Test
+    void noRequestFindsAConsumerThatHasJustBeenUnregistered() {
+        run(shop -> {
+            shop.undeploy(shop.one);
+            shop.load(shop.one);
+            for (int round = 0; round < 20; round++) {
+                shop.cluster.simulation.await(writeConsumerKeys(shop.one, Optional.of("1-2")));
+                shop.cluster.sleep(100);
+                writeConsumerKeys(shop.one, Optional.empty());
+                for (int i = 0; i < 20; i++) {
+                    requests.add(shop.one.call(vertx -> vertx.eventBus().request(address, "count")));
+                    shop.cluster.simulation.sleep(Duration.ofNanos(20_000));
+                }
+            }
+            shop.assertNoRequestFailed();
+        });
+    }
+
+    private Future<?> writeConsumerKeys(Member member, Optional<String> value) {
+        List<String> prefixes = value.isPresent()
+                ? List.of("gossip:bus-unready/", "gossip:bus/")
+                : List.of("gossip:bus/", "gossip:bus-unready/");
+        return member.call(vertx -> node(member).withState(access -> {
+            prefixes.forEach(prefix -> access.setReserved(prefix + address, value));
+            return true;
+        }));
+    }
+
     @Test
     void theLastConsumerAnswersEveryRequestThatItHasGot() {
         workMillis = 2_000;

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
@@ -129,6 +130,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     private volatile List<String> present = List.of();
     private volatile @Nullable RegistrationListener registrationListener;
     private volatile @Nullable RegistrationListener keyedRoutes;
+    private volatile Executor behindUpdates = Runnable::run;
 
     public EventBusMemberAndConsumerRegistry(
             MemberTable members,
@@ -163,6 +165,11 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
 
     public void registrationListener(@Nullable RegistrationListener listener) {
         registrationListener = listener;
+    }
+
+    /** Sets what runs a task after the registration listener has seen the updates so far. */
+    void behindUpdates(Executor executor) {
+        behindUpdates = executor;
     }
 
     /** Sets the routing tables of keyed buses, which are updated before the registration listener. */
@@ -536,6 +543,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
                 updateBus(address);
             }
         });
+        unready.takeLifts().ifPresent(behindUpdates::execute);
     }
 
     private void updateBusLater(String address) {

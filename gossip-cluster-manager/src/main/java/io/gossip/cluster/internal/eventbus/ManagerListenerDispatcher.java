@@ -203,6 +203,10 @@ public final class ManagerListenerDispatcher implements NodeListener, Registrati
     /** Subscribes to both kinds of change. The manager cannot do this itself, because it has to link with Vert.x 4 to reject it. */
     public void listenTo(EventBusMemberAndConsumerRegistry members) {
         members.registrationListener(this);
+        members.behindUpdates(task -> {
+            Bound<RegistrationListener> bound = registrations;
+            deliver(bound == null ? null : bound.context(), "RegistrationListener", task);
+        });
         members.roster().listener(this);
     }
 }

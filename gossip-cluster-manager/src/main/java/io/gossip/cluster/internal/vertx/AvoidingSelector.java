@@ -54,7 +54,9 @@ final class AvoidingSelector {
             return call(method, arguments);
         }
         String address = (String) arguments[0];
-        if (avoidsNobody() && unready.of(address).isEmpty()) {
+        // Read before the routes, because a member ceases to be avoided after they have lost it.
+        UnreadyConsumers.Members unreadyMembers = unready.of(address);
+        if (avoidsNobody() && unreadyMembers.isEmpty()) {
             return call(method, arguments);
         }
         Completable<String> result = (Completable<String>) arguments[1];
@@ -65,7 +67,7 @@ final class AvoidingSelector {
         call(selectForPublish, address, onAll);
         Completable<String> onChosen = (chosen, failure) -> {
             Iterable<String> all = consumers.get();
-            List<Set<String>> ranked = ranked(address);
+            List<Set<String>> ranked = ranked(unreadyMembers);
             if (chosen != null && all != null && ranked.stream().anyMatch(members -> members.contains(chosen))) {
                 result.succeed(bestOr(chosen, all, ranked));
             } else {
@@ -85,8 +87,7 @@ final class AvoidingSelector {
     }
 
     /** Only a silent member is a worse choice than one whose offer is not listed. A busy one is the best of those avoided. */
-    private List<Set<String>> ranked(String address) {
-        UnreadyConsumers.Members members = unready.of(address);
+    private List<Set<String>> ranked(UnreadyConsumers.Members members) {
         if (members.isEmpty()) {
             return avoided;
         }
