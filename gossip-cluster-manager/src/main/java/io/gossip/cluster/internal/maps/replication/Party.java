@@ -27,13 +27,13 @@ final class Party {
         boolean hasDelivered(long sequence);
 
         /** Sends {@link ReplicationMessage.Ask}. */
-        void ask(boolean wantsSeen);
+        void ask(boolean wantsSeen, int parties);
 
         /** Requires another pull from the party. */
         void requestSync();
     }
 
-    /** A question on the current link, with the monotonic time at which it was asked. */
+    /** A question on the current link, with the time on the {@link LeaseClock} at which it was asked. */
     record Question(long round, long askedAtMillis) {}
 
     /** An answer that counts when this member has caught up with it. */
@@ -51,6 +51,9 @@ final class Party {
 
     /** The running time of its last message, or of its admission. */
     long heardAtMillis;
+
+    /** Equals {@link #heardAtMillis} if this member has had a majority without the party since then. */
+    long outlastedAtMillis = -1;
 
     /** The last running time at which it was {@link Contact#BLOCKED}. */
     long blockedAtMillis;
@@ -71,10 +74,10 @@ final class Party {
     long askedRound;
     long answeredRound;
 
-    /** The monotonic time from which the wait for the writes in {@link #answer} counts. */
+    /** The time on the {@link LeaseClock} from which the wait for the writes in {@link #answer} counts. */
     long lacksSinceMillis;
 
-    /** The end of the lease that this member holds from the party, on the monotonic clock. */
+    /** The end of the lease that this member holds from the party, on the {@link LeaseClock}. */
     long leasedUntilMillis = Long.MIN_VALUE;
 
     /** The end of the lease that the party holds from this member, on the monotonic clock. It outlasts the link. */

@@ -32,6 +32,9 @@ final class Quorum {
     /** The time in which a connected party sends at least two heartbeats. */
     static final long SILENT_MILLIS = 3_000;
 
+    /** The last messages of parties that are cut off together lie closer than this. */
+    private static final long OUTLAST_MILLIS = 2_000;
+
     /** The time after a pause in which a party can report that it has become ready, or that it is back. */
     static final long NOTICE_MILLIS = 1_000;
 
@@ -52,6 +55,9 @@ final class Quorum {
 
     /** Whether this member had a majority until it became a pair, or has seen its partner alive since. */
     private boolean trustsVerdict = true;
+
+    /** The writes up to this sequence precede the last time at which this member stood aside, so they put it ahead of nobody. */
+    private long yieldedSequence;
 
     private boolean awaitsPulls;
     private long pullsDueMillis;
@@ -125,7 +131,7 @@ final class Quorum {
 
     /** {@return whether the failure detector decides about the only other ready member} */
     boolean isPair() {
-        return trustsVerdict && hasOneReadyParty();
+        return trustsVerdict && self.standing != Standing.ASIDE && hasOneReadyParty();
     }
 
     private boolean hasOneReadyParty() {
@@ -165,6 +171,7 @@ final class Quorum {
     boolean review(long completedSequence, long nowMillis) {
         isNoticeOpen &= nowMillis < noticeEndMillis;
         awaitsPulls &= nowMillis < pullsDueMillis;
+        parties.values().forEach(party -> noteIfOutlasted(party, nowMillis));
         boolean wasPair = isPair();
         parties.values().forEach(party -> party.isDropped = hasParted(party, wasPair, nowMillis));
         boolean hasDropped = parties.values().removeIf(party -> party.isDropped);
@@ -173,7 +180,8 @@ final class Quorum {
             trustsVerdict |= party.isReady && party.contact != Contact.DEAD;
             if (party.contact == Contact.BLOCKED) {
                 party.blockedAtMillis = nowMillis;
-                isAhead |= party.isReady && party.confirmedSequence < completedSequence;
+                boolean lacksWrites = Math.max(party.confirmedSequence, yieldedSequence) < completedSequence;
+                isAhead |= party.isReady && (lacksWrites || party.outlastedAtMillis == party.heardAtMillis);
             }
         }
         if (self.standing != Standing.ASIDE) {
@@ -187,8 +195,19 @@ final class Quorum {
         trustsVerdict = hasOneReadyParty() ? trustsVerdict : isInContact;
         if (!isInContact && isFirstVoterBlocked()) {
             self.standing = Standing.ASIDE;
+            yieldedSequence = completedSequence;
         }
         return hasDropped;
+    }
+
+    /** Any member of a majority may hold writes that the party lacks, also after their writer has gone. */
+    private void noteIfOutlasted(Party party, long nowMillis) {
+        long laterMillis = party.heardAtMillis + OUTLAST_MILLIS;
+        if (self.standing == Standing.ASIDE) {
+            party.outlastedAtMillis = -1;
+        } else if (nowMillis >= laterMillis && isMajority(other -> other.heardAtMillis >= laterMillis)) {
+            party.outlastedAtMillis = party.heardAtMillis;
+        }
     }
 
     private boolean hasParted(Party party, boolean isPair, long nowMillis) {

@@ -6,7 +6,7 @@ public enum Standing {
     /** A member of 0.9.0. It has no leases, and serves whatever happens. */
     LEGACY,
 
-    /** It has completed writes that a member behind a blocked port lacks. */
+    /** It has had a majority, or completed writes, without a member that is behind a blocked port. */
     AHEAD,
 
     /** The usual state. */

@@ -124,7 +124,7 @@ class LeasedReplicasTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 4_000, 60_000})
-    void theMemberThatWroteLastServesWhenPortsCloseOneAfterTheOther(long delayMillis) {
+    void aMemberWithTheLastWriteServesWhenPortsCloseOneAfterTheOther(long delayMillis) {
         List<Member> members = start(3);
         cluster.block(members.get(0), members.get(1));
         cluster.block(members.get(0), members.get(2));
@@ -134,7 +134,7 @@ class LeasedReplicasTest {
         blockAll(members);
         cluster.run(60_000);
 
-        assertThat(serving(members)).containsExactly(members.get(2));
+        assertThat(serving(members)).map(member -> member.get("key")).containsExactly("value");
     }
 
     /** Partitions, resets and freezes overlap, but all heal often enough that no member is dropped. */

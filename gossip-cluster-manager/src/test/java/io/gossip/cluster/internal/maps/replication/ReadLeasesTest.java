@@ -54,7 +54,7 @@ class ReadLeasesTest {
         }
 
         @Override
-        public void ask(boolean wantsSeen) {
+        public void ask(boolean wantsSeen, int parties) {
             questions.add(wantsSeen);
         }
 
@@ -176,6 +176,23 @@ class ReadLeasesTest {
     }
 
     @Test
+    void aPartyThatHasNotMetAllMembersGetsNoLease() {
+        assertThat(leases.grant(c.party, 1, 0, 0)).isZero();
+        assertThat(leases.grant(c.party, 2, 0, 0)).isEqualTo(LEASE_MILLIS);
+    }
+
+    @Test
+    void theClockOfTheLeasesCountsASuspendAndIgnoresAStepBack() {
+        LeaseClock clock = new LeaseClock(0, 5_000);
+
+        assertThat(clock.millisAt(100, 5_750)).isEqualTo(750);
+        clock.tick(100, 5_750);
+        assertThat(clock.millisAt(200, 1_000)).isEqualTo(850);
+        clock.tick(200, 1_000);
+        assertThat(clock.millisAt(200, 1_300)).isEqualTo(1_150);
+    }
+
+    @Test
     void rejectsAnAnswerWithoutAQuestion() {
         assertThatThrownBy(() -> b.answer(Map.of(), 0)).isInstanceOf(IllegalArgumentException.class);
     }
@@ -228,7 +245,7 @@ class ReadLeasesTest {
     })
     void aWriteCompletesWithoutAPartyOnlyAfterItsLeaseAndWithAMajority(
             long confirmedByB, long atB, long atC, long stalledMillis, long now, boolean mayComplete) {
-        leases.grant(c.party, stalledMillis, 0);
+        leases.grant(c.party, 2, stalledMillis, 0);
         b.party.confirmedSequence = confirmedByB;
         b.deliveredSequence = atB;
         c.deliveredSequence = atC;

@@ -38,7 +38,7 @@ class ReplicationCodecTest {
                         .map(name -> new VersionedMapEntry(new QualifiedMapKey(name, name), null, 1, -1, 0, 2, 3))
                         .toList()),
                 new ReplicationMessage.Ack(2, true),
-                new ReplicationMessage.Ask(true),
+                new ReplicationMessage.Ask(true, 2),
                 new ReplicationMessage.Answer(900, Map.of(-1L, 2L)),
                 new ReplicationMessage.SyncRequest(hashes),
                 new ReplicationMessage.SyncPlan(buckets, Map.of(-1L, 2L, 3L, 4L)),
@@ -103,8 +103,8 @@ class ReplicationCodecTest {
                         + "00000004" + "0000000000000005" + "0000000000000006" + "0000000000000007");
         assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Floors(new long[] {1, 2}))))
                 .isEqualTo("0e" + "00000002" + "0000000000000001" + "0000000000000002");
-        assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Ask(true))))
-                .isEqualTo("0f01");
+        assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Ask(true, 2))))
+                .isEqualTo("0f01" + "00000002");
         assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Answer(900, Map.of(1L, 2L)))))
                 .isEqualTo("10" + "00000384" + "00000002" + "0000000000000001" + "0000000000000002");
         assertThat(VALUE.key().bucket()).isEqualTo(1957);
