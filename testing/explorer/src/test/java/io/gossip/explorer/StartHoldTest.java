@@ -207,7 +207,7 @@ class StartHoldTest {
             cluster.form();
             cluster.loseQuorum();
             Member added = cluster.start(3);
-            cluster.sleep(20);
+            cluster.sleep(30); // the maps wait 35 s for the two lost machines
             assertThat(isReady(added)).isFalse();
             assertThat(isReady(cluster.member(2))).isTrue();
 
@@ -260,8 +260,10 @@ class StartHoldTest {
             cluster.form();
             cluster.cutOff(0);
 
-            assertThat(cluster.simulation.runUntil(() -> !isReady(cluster.member(0)), ofSeconds(30)))
+            assertThat(cluster.simulation.runUntil(
+                            () -> kinds(cluster.member(0)).contains(Kind.START_HELD), ofSeconds(40)))
                     .isFalse();
+            assertThat(isReady(cluster.member(0))).isTrue();
         });
     }
 
