@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A member with two instances of the service, which print what they receive. Their check fails while the file in the argument exists. Every
- * tenth order takes a second, so some are open at each SIGTERM.
+ * eleventh order takes a second, so some are open at each SIGTERM.
  */
 public class Provider extends VerticleBase implements Portfolio {
     private static final AtomicInteger INSTANCES = new AtomicInteger();
@@ -45,7 +45,7 @@ public class Provider extends VerticleBase implements Portfolio {
     @Override
     public Future<Integer> buy(int order) {
         System.out.println("order " + order);
-        return vertx.timer(order % 10 == 0 ? 1_000 : 20).map(order);
+        return vertx.timer(order % 11 == 0 ? 1_000 : 20).map(order);
     }
 
     @Override
