@@ -218,7 +218,7 @@ final class Cluster {
     /**
      * Does what a held member's log asks for if its seed nodes have moved: removes their addresses, and restarts the held members.
      *
-     * @return false if a data member serves, or every seed address still belongs to a member
+     * @return false if a data member serves, or fewer than two seed addresses, or than half of them, are vacant
      */
     boolean correctSeeds() {
         List<String> remaining = hosts.values().stream()
@@ -227,9 +227,8 @@ final class Cluster {
                 .sorted()
                 .toList();
         List<Application> held = data();
-        if (history.seedAddresses.isEmpty()
-                || remaining.size() == options.getSeedNodes().size()
-                || !held.stream().allMatch(Application::isStartHeld)) {
+        int vacant = history.seedAddresses.size() - remaining.size();
+        if (vacant < Math.max(2, remaining.size()) || !held.stream().allMatch(Application::isStartHeld)) {
             return false;
         }
         simulation.timeline().note("an operator reduces the seed nodes to " + remaining);

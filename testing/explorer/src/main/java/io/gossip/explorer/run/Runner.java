@@ -111,6 +111,9 @@ public final class Runner {
         simulation.sleep(ofMillis((long) Math.max(0, cluster.faultsEnd() - cluster.now()) + 1));
         awaitServing(true);
         cluster.startMissing();
+        if (!simulation.runUntil(() -> !cluster.serving().isEmpty(), Injector.WAIT_LIMIT)) {
+            cluster.correctSeeds();
+        }
         awaitServing(false);
         simulation.sleep(ofMillis(Checker.SETTLE_MILLIS / 2));
         simulation.timeline().note("audit");
