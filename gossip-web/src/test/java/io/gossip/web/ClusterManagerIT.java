@@ -233,7 +233,12 @@ class ClusterManagerIT {
     }
 
     /** Collects everything that a member exposes while a session is written. */
-    private void listen(Vertx vertx, GossipServer server, GossipServer writer, AsyncMap<String, String> sessions, Queue<String> exposed) {
+    private void listen(
+            Vertx vertx,
+            GossipServer server,
+            GossipServer writer,
+            AsyncMap<String, String> sessions,
+            Queue<String> exposed) {
         ClusterView view = WebFixture.await(ClusterView.follow(vertx, "gossip"));
         view.onPublication(publication -> exposed.add(publication.toString()));
         view.onKeys("gossip:", event -> exposed.add(event.toString()));
