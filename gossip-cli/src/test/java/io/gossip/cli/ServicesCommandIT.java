@@ -75,8 +75,10 @@ final class ServicesCommandIT {
         assertThat(one.run("drain", "orders").status()).isOne();
         assertThat(two.run("drain", "--node=one").status()).isOne();
 
-        assertThat(two.run("drain", "--node=two").out())
+        CommandResult drain = two.run("drain", "--node=two");
+        assertThat(drain.out())
                 .isEqualTo("orders at 127.0.0.1:8081 is drained; warning: the service has no provider\n");
+        assertThat(drain.err()).contains("the drain applies to member two");
 
         LocalNode.await("the reason", () -> one.run("services", "--all").out().equals("""
                 SERVICE  ADDRESS         NODE  STATE    METADATA   REASON
@@ -85,7 +87,9 @@ final class ServicesCommandIT {
         assertThat(one.run("services", "orders").status()).isOne();
         assertThat(one.run("services").out()).hasLineCount(1);
         assertThat(two.run("resume", "orders").status()).isOne();
-        assertThat(two.run("resume").out()).isEqualTo("orders at 127.0.0.1:8081 is ready; providers: 1\n");
+        CommandResult resume = two.run("resume");
+        assertThat(resume.out()).isEqualTo("orders at 127.0.0.1:8081 is ready; providers: 1\n");
+        assertThat(resume.err()).contains("the resume applies to member two");
     }
 
     @ParameterizedTest

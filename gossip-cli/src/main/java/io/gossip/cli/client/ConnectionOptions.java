@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
  * The connection options shared by all operator commands. Each option except the timeout has an environment variable.
  */
 public final class ConnectionOptions {
-    private static final String DEFAULT_URL = "http://127.0.0.1:10000";
+    static final String DEFAULT_URL = "http://127.0.0.1:10000";
 
     private static final int MAX_TOKEN_FILE_BYTES = 1 << 16;
 

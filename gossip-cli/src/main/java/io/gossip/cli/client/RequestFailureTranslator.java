@@ -46,7 +46,8 @@ final class RequestFailureTranslator {
                             failure)
                     : CommandException.retryable(
                             "cannot connect to " + url,
-                            "Check that a member is running there, or set its HTTP address with --url or GOSSIP_URL",
+                            "Check that a member is running there, or set its HTTP address with --url or GOSSIP_URL"
+                                    + copiesHint(),
                             failure);
         }
         boolean closed = isCausedBy(failure, EOFException.class)
@@ -93,6 +94,12 @@ final class RequestFailureTranslator {
         return CommandException.withAdvice(
                 "the server at " + url + " is not a gossip member: its response has an unexpected format",
                 "Check --url");
+    }
+
+    private String copiesHint() {
+        return url.toString().equals(ConnectionOptions.DEFAULT_URL)
+                ? ". Further copies of an application serve at the next ports, from 10001 on"
+                : "";
     }
 
     private CommandException tls(SSLException failure) {

@@ -45,6 +45,15 @@ final class RequestFailureTranslatorTest {
     }
 
     @Test
+    void mentionsThePortsOfCopiesOnlyForTheDefaultUrl() {
+        RequestFailureTranslator byDefault =
+                new RequestFailureTranslator(NodeUrl.parse(ConnectionOptions.DEFAULT_URL), Duration.ofSeconds(1));
+
+        assertThat(byDefault.of(new ConnectException())).hasMessageContainingAll("copies", "10001");
+        assertThat(errors.of(new ConnectException())).hasMessageNotContaining("copies");
+    }
+
+    @Test
     void keepsEverySentenceOfAReason() {
         assertThat(errors.of(new IOException("Closed. Reset by peer")).problem())
                 .isEqualTo("the connection to http://member:7280 failed: Closed. Reset by peer");

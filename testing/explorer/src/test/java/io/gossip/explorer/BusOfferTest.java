@@ -485,7 +485,13 @@ class BusOfferTest {
                                     vertx -> vertx.eventBus().consumer(address)),
                             refusal(cluster, member, "stock", other),
                             refusal(cluster, member, "b", vertx -> requireNonNull(consumers.get(member)))))
-                    .allMatch(IllegalStateException.class::isInstance);
+                    .allMatch(IllegalStateException.class::isInstance)
+                    .extracting(Throwable::getMessage)
+                    .satisfies(messages -> {
+                        assertThat(messages.get(0)).contains("Vert.x is not clustered");
+                        assertThat(messages.get(1)).contains("its consumer is local");
+                        assertThat(messages.get(2)).contains("its consumer has no handler");
+                    });
             assertThat(cluster.failure(
                             member,
                             vertx -> registry(member).offer("b", other.apply(vertx), new OfferOptions().setShard(1))))

@@ -21,7 +21,9 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +160,41 @@ class PlainVerticlesTest {
             assertThat(app.offers("?service=fx&on=data")).containsExactly(JsonArray.of("fx", "storage", "tea"));
             assertThat(app.offers("?service=storage")).hasSize(1);
             assertThat(app.offers("?service=coffee")).isEmpty();
+        });
+    }
+
+    @Test
+    void theMemberListHasTheOfferOfAConsumer() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, true);
+            app.deploy(new GossipVerticle());
+            app.deploy(new GossipWebVerticle());
+
+            simulation.await(app.process()
+                    .call(vertx -> ServiceRegistry.create(vertx)
+                            .offer("stock", vertx.eventBus().consumer("stock.address", message -> {}))));
+            simulation.sleep(Duration.ofSeconds(1));
+
+            assertThat(app.offers("")).containsExactly(JsonArray.of("stock"));
+        });
+    }
+
+    @Test
+    void theInstancesOfAWebVerticleShareOnePortInEachCopy() {
+        Simulation.run(1, simulation -> {
+            Host host = simulation.addHost("shop");
+            for (int port : List.of(10_000, 10_001)) {
+                Member copy = host.startVertx();
+                simulation.await(copy.ready());
+                List<GossipWebVerticle> instances =
+                        Stream.generate(GossipWebVerticle::new).limit(4).toList();
+                Iterator<GossipWebVerticle> next = instances.iterator();
+
+                simulation.await(
+                        copy.call(vertx -> vertx.deployVerticle(next::next, new DeploymentOptions().setInstances(4))));
+
+                assertThat(instances).extracting(GossipWebVerticle::actualPort).containsOnly(port);
+            }
         });
     }
 

@@ -23,10 +23,20 @@ record BusConsumer(MessageConsumer<?> consumer, Context context) {
                         access.get(EventBusReservedKeys.CONSUMERS + address()).isPresent())
                 .compose(isAnnounced -> isAnnounced && consumer.isRegistered()
                         ? Future.succeededFuture()
-                        : Future.failedFuture(new IllegalStateException("Cannot offer " + offer
-                                + ", because other members cannot reach its consumer through this member. Cluster"
-                                + " Vert.x with GossipClusterManager, let the GossipVerticle use its node, and offer"
-                                + " a registered consumer that is not local")));
+                        : Future.failedFuture(
+                                new IllegalStateException("Cannot offer " + offer + ", because " + obstacle())));
+    }
+
+    /** Vert.x does not tell whether a consumer is local, so that cause is what remains. */
+    private String obstacle() {
+        if (!context.owner().isClustered()) {
+            return "Vert.x is not clustered. Cluster it with GossipClusterManager";
+        }
+        if (!consumer.isRegistered()) {
+            return "its consumer has no handler, or was unregistered. Set the handler before you offer the consumer";
+        }
+        return "its consumer is local, or the GossipVerticle does not use the node of a GossipClusterManager. Create the"
+                + " consumer with consumer(), not localConsumer(), and let the verticle use that node";
     }
 
     /** {@return the application's check, which also fails while the consumer is not registered} */
