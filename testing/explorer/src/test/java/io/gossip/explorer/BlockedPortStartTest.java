@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which starts a blocked peer port fails, and which it must not. All times are virtual. */
+/** Which starts a blocked peer port fails, which it must not, and what the log says. All times are virtual. */
 @Tag("slow")
 class BlockedPortStartTest {
     private static final int PEER_PORT = 7281;
@@ -71,6 +71,72 @@ class BlockedPortStartTest {
             partition.end();
 
             assertStartFails(fleet, held, fleet.data);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneOpenDirectionSuffices(boolean isOutgoingOpen) {
+        run(fleet -> {
+            startWithSession(fleet);
+            Host host = fleet.newHost("data");
+            for (Member old : fleet.data) {
+                if (isOutgoingOpen) {
+                    old.host().reject(host, Port.PEER);
+                } else {
+                    host.reject(old.host(), Port.PEER);
+                }
+            }
+
+            assertStartsWithSession(fleet, fleet.launch(host));
+        });
+    }
+
+    @Test
+    void aStartLogsOnceWhichPortItWaitsFor() {
+        run(fleet -> {
+            fleet.start(1, 0);
+            Host host = fleet.newHost("data");
+            separate(host, fleet.data.get(0).host());
+            Member added = fleet.launch(host);
+
+            for (int seconds : new int[] {8, 17}) {
+                fleet.simulation.sleep(ofSeconds(seconds));
+                assertThat(log(fleet, added, "The start waits"))
+                        .singleElement()
+                        .asString()
+                        .contains(port(fleet.data.get(0)));
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "3, true", "3, false"})
+    void aMemberThatStopsServingLogsEachBlockedPortOncePerBlock(int size, boolean isReset) {
+        run(fleet -> {
+            for (int i = 0; i < size; i++) {
+                fleet.start(1, 0);
+            }
+            Member cutOff = fleet.data.get(size - 1);
+            List<Member> others = fleet.data.subList(0, size - 1);
+            for (int blocks = 1; blocks <= 2; blocks++) {
+                List<Fault> firewall = new ArrayList<>();
+                if (isReset) {
+                    others.forEach(other -> firewall.addAll(separate(cutOff.host(), other.host())));
+                    fleet.simulation.network().connections(cutOff.host()).forEach(Connection::reset);
+                } else {
+                    fleet.data.forEach(member -> firewall.add(member.host().block(Port.PEER)));
+                }
+                fleet.simulation.sleep(ofSeconds(60));
+
+                for (Member other : others) {
+                    assertThat(log(fleet, cutOff, "MISSING_DATA"))
+                            .filteredOn(line -> line.contains(port(other)))
+                            .hasSize(blocks);
+                }
+                firewall.forEach(Fault::end);
+                fleet.simulation.sleep(ofSeconds(30));
+            }
         });
     }
 
@@ -217,6 +283,18 @@ class BlockedPortStartTest {
         });
     }
 
+    private static List<String> log(Fleet fleet, Member member, String text) {
+        return fleet.simulation.timeline().entries().stream()
+                .filter(entry ->
+                        member.toString().equals(entry.member()) && entry.text().contains(text))
+                .map(entry -> entry.text())
+                .toList();
+    }
+
+    private static String port(Member member) {
+        return "TCP port " + PEER_PORT + " of " + member.host().address();
+    }
+
     private static void startWithSession(Fleet fleet) {
         fleet.start(3, 0);
         fleet.put(fleet.data.get(0), Fleet.SESSIONS, "session");
@@ -239,9 +317,7 @@ class BlockedPortStartTest {
                 .hasMessageContaining("responds to gossip")
                 .hasMessageContaining("peer-port");
         assertThat(member.ready().cause().getMessage())
-                .containsAnyOf(unreachable.stream()
-                        .map(old ->
-                                "TCP port " + PEER_PORT + " of " + old.host().address())
-                        .toArray(String[]::new));
+                .containsAnyOf(
+                        unreachable.stream().map(BlockedPortStartTest::port).toArray(String[]::new));
     }
 }

@@ -236,6 +236,10 @@ class MapMajorityTest {
                 }
             }
 
+            assertThat(problems(last(fleet)))
+                    .anyMatch(problem -> problem.message().contains("has lost contact"))
+                    .noneMatch(problem -> problem.message().contains("stale"));
+
             partition.end();
             fleet.simulation.sleep(ofSeconds(5));
 

@@ -4,9 +4,11 @@ package io.gossip.cluster.internal.lifecycle;
 import io.gossip.cluster.internal.maps.MapHealthCheck;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
+import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.MemberVitals;
 import io.gossip.core.identity.NodeIdentity;
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ final class PeerPortWatch {
     private final Map<NodeIdentity, Long> heartbeats = new HashMap<>();
 
     private final Set<NodeIdentity> refusing = new HashSet<>();
+    private boolean hasLogged;
 
     PeerPortWatch(MapReplicationRuntime maps) {
         this.maps = maps;
@@ -39,7 +42,7 @@ final class PeerPortWatch {
         refusing.addAll(members);
     }
 
-    /** {@return the error that names a blocked port, if there is one} */
+    /** {@return the error that names a blocked port, if there is one} The first one is logged, because the start now waits for it. */
     Optional<String> poll(ClusterAccess access) {
         List<NodeIdentity> unreachable = maps.replica().status().unreachablePeers();
         heartbeats.keySet().retainAll(unreachable);
@@ -49,7 +52,8 @@ final class PeerPortWatch {
             if (peer != null && unreachable.contains(peer.identity()) && !refusing.contains(peer.identity())) {
                 long first = heartbeats.computeIfAbsent(peer.identity(), identity -> vitals.heartbeat());
                 if (error.isEmpty() && vitals.heartbeat() != first && peer.serves()) {
-                    error = Optional.of(describe(peer));
+                    error = Optional.of(describe(peer) + ", and start this member again");
+                    logOnce(peer);
                 }
             }
         }
@@ -61,9 +65,18 @@ final class PeerPortWatch {
         return heartbeats.containsKey(member);
     }
 
+    private void logOnce(GossipedReplicationPeerInfo peer) {
+        if (!hasLogged) {
+            hasLogged = true;
+            ClusterManagerStatusRecorder.LOG.log(
+                    Level.WARNING,
+                    "The start waits for up to " + JoinSync.BLOCKED_MILLIS / 1_000 + " s, because " + describe(peer));
+        }
+    }
+
     private static String describe(GossipedReplicationPeerInfo peer) {
         return "member " + peer.identity().nodeId() + " serves and responds to gossip, but is unreachable at "
-                + MapHealthCheck.peerPort(peer) + ". Set peer-port, allow that port between all data members,"
-                + " and start this member again";
+                + MapHealthCheck.peerPort(peer)
+                + ". Make sure that peer-port is fixed and open between all data members";
     }
 }

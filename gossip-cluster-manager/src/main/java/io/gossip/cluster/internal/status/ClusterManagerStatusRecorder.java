@@ -12,6 +12,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +60,9 @@ public final class ClusterManagerStatusRecorder {
         /** {@return whether there is a problem that no event of the maps or the members announces} */
         boolean hasUnannouncedProblem();
 
+        /** {@return the sentences of the problem {@code missing_data} that name a blocked peer port} */
+        List<String> blockedPorts();
+
         /** {@return a number that grows whenever {@link #usage} changes} */
         long mapsVersion();
 
@@ -74,6 +78,7 @@ public final class ClusterManagerStatusRecorder {
     private final Runnable onTick;
     private final RateLimitedLog log;
     private final Map<Operation, Long> timeouts = new EnumMap<>(Operation.class);
+    private final Set<String> loggedPorts = new HashSet<>();
     private volatile @Nullable Source source;
     private Set<Kind> loggedKinds = EnumSet.noneOf(Kind.class);
     private long holdLoggedAtNanos;
@@ -135,22 +140,40 @@ public final class ClusterManagerStatusRecorder {
     private void refresh() {
         Source joined = source;
         if (joined != null) {
-            snapshot = new Snapshot(logged(joined.summary()), joined.mapsVersion());
+            snapshot = new Snapshot(logged(joined.summary(), joined.blockedPorts()), joined.mapsVersion());
         }
     }
 
-    private ClusterManagerStatus logged(ClusterManagerStatus current) {
+    private ClusterManagerStatus logged(ClusterManagerStatus current, List<String> blockedPorts) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         for (Problem problem : current.problems()) {
             // The Raft group logs its own state.
-            if (problem.kind() != Kind.GROUP_UNAVAILABLE && kinds.add(problem.kind()) && isDue(problem.kind())) {
+            if (problem.kind() == Kind.GROUP_UNAVAILABLE || !kinds.add(problem.kind())) {
+                continue;
+            }
+            if (problem.kind() == Kind.MISSING_DATA && !loggedPorts.containsAll(blockedPorts)) {
+                logBlockedPorts(problem, blockedPorts);
+            } else if (isDue(problem.kind())) {
                 log.log(Level.WARNING, problem.kind(), () -> problem.kind() + ": " + problem.message());
             }
+        }
+        if (!kinds.contains(Kind.MISSING_DATA)) {
+            loggedPorts.clear();
         }
         loggedKinds.removeAll(kinds);
         loggedKinds.forEach(kind -> log.log(Level.INFO, kind.name(), () -> kind + " is resolved"));
         loggedKinds = kinds;
         return current;
+    }
+
+    /** A port is known to be blocked only after some seconds, so the problem has usually been logged without it. */
+    private void logBlockedPorts(Problem problem, List<String> blockedPorts) {
+        List<String> added = blockedPorts.stream()
+                .filter(port -> !loggedPorts.contains(port))
+                .toList();
+        loggedPorts.addAll(added);
+        String text = loggedKinds.contains(problem.kind()) ? String.join(". ", added) : problem.message();
+        LOG.log(Level.WARNING, problem.kind() + ": " + text);
     }
 
     private boolean isDue(Kind kind) {
