@@ -58,7 +58,19 @@ record HiccupRules(History history, Exemptions exemptions) {
         if (hiccup.isSlowness() && !group.votersAt(to).all().stream().allMatch(HiccupRules::waits)) {
             return Reason.LEADER_IMPAIRED; // elections adapt only at voters with the setting
         }
-        return forHolder(operation, hiccup);
+        return isStillUnserved(life, hiccup.from()) && hasLostLockAndGroup(life, operation.invoked)
+                ? Reason.HELD_LOCK
+                : forHolder(operation, hiccup);
+    }
+
+    /** {@return whether an operation shows that a member's outage of consistent data began before a time, and lasted beyond it} */
+    private boolean isStillUnserved(Life life, double time) {
+        return history.operations.stream()
+                .anyMatch(operation -> operation.life.equals(life)
+                        && operation.kind.isConsistent()
+                        && !operation.hasSucceeded()
+                        && operation.invoked < time - Faults.RECONNECT_MILLIS
+                        && operation.returned >= time);
     }
 
     /** A holder's write to an eventually consistent map waits only 8 s for a majority. Its reads wait like those of any member. */

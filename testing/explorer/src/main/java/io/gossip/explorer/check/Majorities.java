@@ -46,7 +46,8 @@ record Majorities(History history, Faults faults) {
         int reached = 1;
         int missing = 0;
         for (Life other : history.dataLives()) {
-            if (other.equals(life) || other.started > to || other.ended <= life.started) {
+            boolean isUnknown = other.ended <= life.started && !life.metAfterEnd.contains(other);
+            if (other.equals(life) || other.started > to || isUnknown) {
                 continue;
             }
             if (other.ended <= to) {

@@ -4,9 +4,11 @@ package io.gossip.explorer.history;
 import io.gossip.transport.GossipNodeOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +103,9 @@ public final class Life {
 
     /** When it first took each other process for live. */
     public final Map<Life, Double> met = new HashMap<>();
+
+    /** The processes that had ended before its start, and that it took for live because the others still did. */
+    public final Set<Life> metAfterEnd = new HashSet<>();
 
     /** The Raft groups that it has joined, by the time of that. */
     public final NavigableMap<Double, Group> groups = new TreeMap<>();

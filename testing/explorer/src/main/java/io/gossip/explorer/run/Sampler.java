@@ -5,6 +5,7 @@ import static java.time.Duration.ofMillis;
 
 import io.gossip.explorer.history.History;
 import io.gossip.junit.internal.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ final class Sampler {
     private final History history;
     private final GroupTracker groups;
     private final Monitor monitor;
+    private final List<Application> followed = new ArrayList<>();
 
     Sampler(Simulation simulation, Cluster cluster, History history, Monitor monitor) {
         this.monitor = monitor;
@@ -33,6 +35,7 @@ final class Sampler {
     /** Follows a process that has just been started. */
     void follow(Application started) {
         monitor.follow(started);
+        followed.add(started);
         started.member()
                 .ended()
                 .onSuccess(ended -> sample(Stream.concat(cluster.running().stream(), Stream.of(started))
@@ -52,6 +55,12 @@ final class Sampler {
                 if (!application.life().met.containsKey(other.life())
                         && application.replica().seesLive(other.replica())) {
                     application.life().met.put(other.life(), cluster.now());
+                }
+            }
+            for (Application other : followed) {
+                if (other.life().ended <= application.life().started
+                        && application.replica().seesLive(other.replica())) {
+                    application.life().metAfterEnd.add(other.life());
                 }
             }
         }

@@ -182,6 +182,21 @@ class MajorityRulesTest extends ForgedHistory {
     }
 
     @Test
+    void aMachineThatWasLostBeforeAMemberStartedCountsOnlyIfThatTookItForLive() {
+        end(three, 50, Ending.CRASHED);
+        Life successor = start(3, 50);
+        end(two, 60, Ending.CRASHED);
+        fail(successor, 86, SESSION_PUT, null);
+        assertFails(Checker.AVAILABILITY);
+
+        successor.metAfterEnd.add(three);
+        assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
+
+        fail(successor, 86.001, SESSION_PUT, null);
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
     void aMemberThatIsCutOffIsUnreadyUntilThePartitionIsLong() {
         history.isOrdinary = true;
         disturb(Action.ISOLATE, 1, 0, 50, 60);

@@ -69,6 +69,23 @@ class OutageRulesTest extends ForgedHistory {
     }
 
     @Test
+    void aLostLockCountsInAHiccupThatBeginsBeforeTheGroupIsBack() {
+        disturb(Action.PAUSE, 2, 0, 90, 6);
+        disturb(Action.ISOLATE, 1, 0, 100, 25);
+        Hold hold = hold(one, 1, 80, 95);
+        hold.wasRevoked = true;
+        hold.finished = hold.released;
+        fail(one, 116, Operation.Kind.MAP_GET, null);
+        assertFails(Checker.WAITING_OPERATIONS);
+
+        fail(one, 96, Operation.Kind.MAP_GET, null).returned = 101_000;
+        assertExcused(Checker.WAITING_OPERATIONS, Reason.HELD_LOCK);
+
+        succeed(one, 99, Operation.Kind.MAP_GET, null, null);
+        assertFails(Checker.WAITING_OPERATIONS);
+    }
+
+    @Test
     void aFollowerDelaysAnElectionOnlyAfterTwoLongPausesOfItsOwnAndWithTheSetting() {
         Defaults.NONE.applyTo(two.options);
         end(one, 50, Life.Ending.CRASHED);
