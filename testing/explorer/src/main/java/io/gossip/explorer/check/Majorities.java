@@ -21,6 +21,9 @@ record Majorities(History history, Faults faults) {
     /** A member that was lost in silence counts for this much running time. It includes the margin beyond the promised outage. */
     private static final long LOST_MILLIS = 36_000;
 
+    /** A member must hear that another has become ready, finish a round with it, and update its health at the next tick. */
+    private static final long NEW_MAJORITY_MILLIS = 300;
+
     private static final Set<Action> BREAK_CONNECTIONS = EnumSet.of(Action.BLOCK_PEER_PORT, Action.DROP_CONNECTION);
 
     private record Silence(double from, double to, double repaired) {}
@@ -30,19 +33,21 @@ record Majorities(History history, Faults faults) {
 
     /** {@return whether a member may have reached no more than half of the data members at some time in an interval} */
     boolean lacksMajority(Life life, double from, double to) {
-        Count count = count(life, from, to);
+        Count count = count(life, from, to, from);
         return count.reached() <= count.missing();
     }
 
     /** {@return whether that may fail its readiness at a time} One of a pair stays ready while the other is silent, but not if only their peer port fails. */
     boolean mayBeUnready(Life life, double time) {
-        return lacksMajority(life, time, time)
-                && (count(life, time, time).missing() > 1
+        Count count = count(life, time, time, time - NEW_MAJORITY_MILLIS);
+        return count.reached() <= count.missing()
+                && (count.missing() > 1
                         || history.dataLives().stream()
                                 .anyMatch(other -> faults.isBroken(life, other, time, time, Faults::impairsPeerPort)));
     }
 
-    private Count count(Life life, double from, double to) {
+    /** Only members that were ready by {@code readyBy} are certainly reached. */
+    private Count count(Life life, double from, double to, double readyBy) {
         int reached = 1;
         int missing = 0;
         for (Life other : history.dataLives()) {
@@ -54,7 +59,7 @@ record Majorities(History history, Faults faults) {
                 missing += mayStillCount(life, other, from) ? 1 : 0;
             } else if (!faults.areConnected(life, other, from, to)) {
                 missing++;
-            } else if (other.serves(from, to) && life.meeting(other) <= from) {
+            } else if (other.serves(readyBy, to) && life.meeting(other) <= from) {
                 reached++;
             }
         }

@@ -222,6 +222,19 @@ class MajorityRulesTest extends ForgedHistory {
     }
 
     @Test
+    void readinessFollowsAMajorityThatANewMemberRestoresWithinAMoment() {
+        history.isOrdinary = true;
+        end(start(4, 0), 50, Ending.CRASHED);
+        end(three, 50, Ending.CRASHED);
+        Life fifth = start(5, 55);
+        history.probes.add(new Probe(one, fifth.ready + 299, false, false, true, List.of("missing_data")));
+        assertExcused(Checker.HEALTH_UP, Reason.NO_MAJORITY);
+
+        history.probes.add(new Probe(one, fifth.ready + 300, false, false, true, List.of("missing_data")));
+        assertFails(Checker.HEALTH_UP);
+    }
+
+    @Test
     void aMemberBesideSilentOnesIsUnreadyOnlyWithoutAMajority() {
         history.isOrdinary = true;
         history.probes.add(new Probe(one, 59_000, false, false, true, List.of("missing_data")));
