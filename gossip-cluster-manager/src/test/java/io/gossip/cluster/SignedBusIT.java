@@ -55,6 +55,9 @@ final class SignedBusIT {
                 TrustedSigner.of(IdentityKeyFile.read(key).key().getPublic()).publicKey());
         GossipNodeOptions signing = options().setIdentityKey(key.toString()).setTrustedSigners(signers);
         String seedNode = "127.0.0.1:" + FreePorts.next();
+        // Beside the signed members, it has no majority and cannot write.
+        GossipClusterManager earlyWriter = new GossipClusterManager(options().addSeedNode(seedNode));
+        map(start(earlyWriter)).put("unsigned", "here").await();
         GossipClusterManager manager =
                 new GossipClusterManager(new GossipNodeOptions(signing).setListenAddress(seedNode));
         Vertx reader = start(manager);
@@ -68,9 +71,12 @@ final class SignedBusIT {
                     .consumer(name, message -> message.reply(name))
                     .completion()
                     .await();
-            map(vertx).put(name, "here").await();
         });
-        while (map(reader).get("signed").await() == null || manager.getNodes().size() < 2) {
+        map(signed).put("signed", "here").await();
+        while (map(reader).get("signed").await() == null
+                || manager.getNodes().size() < 2
+                || !earlyWriter.getNodes().contains(manager.getNodeId())
+                || ClusterManagers.status(earlyWriter).isUp()) {
             reader.timer(10).await();
         }
 
