@@ -225,6 +225,7 @@ class ApplicationsIT {
         Member one = applications.start(small);
         Member two = applications.start(small, one);
         two.announceHost(browser, "shop-1");
+        applications.start(small, one).announceHost(browser, "shop-2"); // a write needs a majority
         one.openDashboard(browser);
         browser.awaitText("#member-view", "shop-1");
         AsyncMap<String, String> sessions = await(one.vertx().sharedData().getAsyncMap("sessions"));
@@ -238,7 +239,7 @@ class ApplicationsIT {
         });
         try {
             await(paused.future());
-            sessions.put("first", "session"); // it times out, because no other member acknowledges it
+            sessions.put("first", "session");
             awaitOnFirstScreen("lagging-member", "may be missing at member shop-1", "check their load");
         } finally {
             resume.release();
