@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gossip.cli.config.ProgramOptionTable;
 import io.gossip.config.internal.key.ConfigKey;
+import io.gossip.transport.internal.option.Settings;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConfigCommandTest {
-    private static final List<ConfigKey> LISTED_KEYS = ProgramOptionTable.KEYS.all().stream()
+    private static final List<ConfigKey> LISTED_KEYS = Settings.OF_PROGRAM.all().stream()
             .filter(key -> !key.isDeprecated())
             .toList();
 

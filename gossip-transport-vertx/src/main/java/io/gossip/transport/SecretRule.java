@@ -7,7 +7,7 @@ import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
-import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
+import io.gossip.transport.internal.startup.ApplicationSettings;
 import io.gossip.transport.internal.startup.IgnoredSettings;
 import io.gossip.transport.internal.vertx.UnsharedAddress;
 import io.vertx.core.Future;
@@ -115,8 +115,7 @@ final class SecretRule {
             return Future.succeededFuture(List.of());
         }
         return Workers.IO.call(vertx, () -> {
-            List<RawSetting> settings =
-                    new EmbeddedNodeConfigReader(table).protections(process, Set.of(SECRET_FILE, PLAIN));
+            List<RawSetting> settings = ApplicationSettings.of(process).protections(Set.of(SECRET_FILE, PLAIN));
             RawSetting secret = find(settings, SECRET_FILE);
             if (secret != null && !secret.namesFile(options.getSecretFile())) {
                 throw overridden(where, "do not use the secret of", secret);

@@ -4,8 +4,8 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.gossip.transport.internal.option.NodeOptionTable;
-import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
+import io.gossip.transport.internal.environment.ProcessSettings;
+import io.gossip.transport.internal.startup.ApplicationSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,6 +112,7 @@ class ConsistentDataOptionsTest {
 
     private static GossipNodeOptions ofVariable(String variable, String value) {
         return new GossipNodeOptions(
-                new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS).read(new Properties(), Map.of(variable, value)));
+                ApplicationSettings.of(new ProcessSettings(Map.of(variable, value), Properties::new))
+                        .node());
     }
 }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
-import static io.gossip.web.internal.settings.HttpOptionTable.LISTEN_ADDRESS;
-import static io.gossip.web.internal.settings.HttpOptionTable.READ_TOKEN_FILE;
-import static io.gossip.web.internal.settings.HttpOptionTable.TLS_CERTIFICATE;
-import static io.gossip.web.internal.settings.HttpOptionTable.TLS_KEY;
-import static io.gossip.web.internal.settings.HttpOptionTable.WRITE_TOKEN_FILE;
+import static io.gossip.transport.internal.option.HttpOptionTable.LISTEN_ADDRESS;
+import static io.gossip.transport.internal.option.HttpOptionTable.READ_TOKEN_FILE;
+import static io.gossip.transport.internal.option.HttpOptionTable.TLS_CERTIFICATE;
+import static io.gossip.transport.internal.option.HttpOptionTable.TLS_KEY;
+import static io.gossip.transport.internal.option.HttpOptionTable.WRITE_TOKEN_FILE;
 
 import io.gossip.common.internal.status.ReloadHealth;
 import io.gossip.eventbus.internal.inprocess.GossipAddresses;

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import io.gossip.transport.internal.option.WebOrigin;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.Feature;
 import io.gossip.web.internal.security.BearerTokenAuthenticator;
 import io.gossip.web.internal.security.CorsPolicy;
 import io.gossip.web.internal.security.CsrfGuard;
 import io.gossip.web.internal.security.HostHeaderCheck;
-import io.gossip.web.internal.security.WebOrigin;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Map;

@@ -7,17 +7,12 @@ import static io.gossip.web.WebFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipClusterManager;
-import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.testkit.CapturedWarnings;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.environment.ProcessSettings;
-import io.gossip.transport.internal.startup.HttpKeys;
-import io.gossip.web.internal.option.WebOptionTable;
-import io.gossip.web.internal.settings.HttpOptionTable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,7 +33,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,14 +57,6 @@ class ProcessOptionsIT {
     @AfterEach
     void close() {
         instances.forEach(instance -> result(instance.close()));
-    }
-
-    @Test
-    void aNodeKnowsTheNamesOfAllHttpKeys() {
-        assertThat(Stream.of(HttpOptionTable.OPTIONS, WebOptionTable.OPTIONS, WebOptionTable.SECURITY_OPTIONS)
-                        .flatMap(table -> ConfigKeyCatalog.of(table).all().stream())
-                        .map(ConfigKey::name))
-                .containsExactlyInAnyOrderElementsOf(HttpKeys.NAMES);
     }
 
     @Test

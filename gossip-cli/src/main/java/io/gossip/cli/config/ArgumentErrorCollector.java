@@ -5,6 +5,7 @@ import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.text.NameSuggester;
+import io.gossip.transport.internal.option.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class ArgumentErrorCollector {
     private final Map<String, OptionSpec> options;
-    private final ConfigKeyCatalog keys = ProgramOptionTable.KEYS;
+    private final ConfigKeyCatalog keys = Settings.OF_PROGRAM;
     private final Map<ConfigKey, List<String>> values = new LinkedHashMap<>();
     private final List<String> errors = new ArrayList<>();
     private final Set<ConfigKey> misspelled = new LinkedHashSet<>();

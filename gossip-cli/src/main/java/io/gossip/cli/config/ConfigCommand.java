@@ -8,6 +8,7 @@ import io.gossip.config.internal.source.ConfigException;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.option.Settings;
 import io.gossip.transport.internal.startup.ClusterIdCheck;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import java.nio.file.Path;
@@ -117,10 +118,9 @@ public final class ConfigCommand implements Callable<Integer> {
             printWarnings(ValidatedNodeConfig.of(ConfigSources.ofFile(checked).read()));
             streams.line(checked + ": no errors found");
         } else if (task.schema) {
-            streams.line(
-                    ConfigJsonSchemaGenerator.of(ProgramOptionTable.ALL_KEYS).toPrettyString());
+            streams.line(ConfigJsonSchemaGenerator.of(Settings.ALL).toPrettyString());
         } else {
-            streams.line(ConfigReferenceGenerator.markdown(ProgramOptionTable.ALL_KEYS));
+            streams.line(ConfigReferenceGenerator.markdown(Settings.ALL));
         }
     }
 

@@ -4,13 +4,13 @@ package io.gossip.cli.config;
 import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.FailureMessageFormatter;
 import io.gossip.config.internal.fileparser.ConfigFileReader;
+import io.gossip.config.internal.fileparser.SettingSources;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.ConfigException;
-import io.gossip.config.internal.source.EnvironmentVariableSettings;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.source.ParsedConfigFile;
 import io.gossip.config.internal.source.RawSetting;
-import io.gossip.config.internal.text.QuoteStripper;
+import io.gossip.transport.internal.option.Settings;
 import io.gossip.web.TokenRole;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -23,23 +23,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sources of a member's configuration. Flags override the environment, which overrides the file. Only the file can change while the member
- * runs.
+ * The sources of the program's configuration, with their failures as errors of a command. Only the file can change while the member runs.
  *
  * @param file the configuration file, or null if there is none
- * @param environment the settings in the environment
- * @param flags the settings on the command line
+ * @param sources the other sources
  */
-public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings environment, List<RawSetting> flags) {
-
-    /** Copies the list. */
-    public ConfigSources {
-        flags = List.copyOf(flags);
-    }
-
+public record ConfigSources(@Nullable Path file, SettingSources sources) {
     /** {@return sources that consist only of a file} */
     public static ConfigSources ofFile(Path file) {
-        return new ConfigSources(file, EnvironmentVariableSettings.empty(), List.of());
+        return of(file, Map.of(), List.of());
     }
 
     /**
@@ -49,10 +41,8 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
      * @throws InvalidOptionException if that variable is not a valid path
      */
     static ConfigSources of(@Nullable Path fileFlag, Map<String, String> variables, List<RawSetting> flags) {
-        return new ConfigSources(
-                fileFlag != null ? fileFlag : path(variables.getOrDefault(ConfigFileReader.VARIABLE, "")),
-                EnvironmentVariableSettings.read(variables, ProgramOptionTable.KEYS, Set.of(ConfigFileReader.VARIABLE)),
-                flags);
+        Path file = fileFlag != null ? fileFlag : path(SettingSources.fileName(variables));
+        return new ConfigSources(file, SettingSources.of(Settings.OF_PROGRAM, variables, flags));
     }
 
     /**
@@ -64,7 +54,7 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
      */
     public LayeredConfiguration read() {
         try {
-            return layeredOver(readFile());
+            return sources.layeredOver(readFile());
         } catch (CommandException unreadable) {
             List<String> errors = allErrors(List.of(), Set.of());
             throw errors.size() == 1 ? unreadable : new ConfigException(errors);
@@ -85,7 +75,7 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
             content = ParsedConfigFile.failed(unreadable.lines());
         }
         try {
-            ValidatedNodeConfig.of(layeredOver(content.withErrors(usageErrors, misspelled)));
+            ValidatedNodeConfig.of(sources.layeredOver(content.withErrors(usageErrors, misspelled)));
             return List.of();
         } catch (ConfigException invalid) {
             return invalid.errors();
@@ -98,20 +88,19 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
     public List<String> warnings(Properties properties) {
         Stream<String> names = Stream.concat(
                 Stream.of(ConfigKey.PROPERTY_PREFIX + "config"),
-                ProgramOptionTable.ALL_KEYS.all().stream().map(ConfigKey::property));
+                Settings.ALL.all().stream().map(ConfigKey::property));
         Stream<String> ofProperties = names.filter(name -> properties.getProperty(name) != null)
                 .map(name -> "Ignoring system property " + name + ", because only applications read system properties."
                         + " Use a flag, an environment variable or the configuration file");
-        return Stream.concat(environment.warnings().stream(), ofProperties).toList();
+        return Stream.concat(sources.environment().warnings().stream(), ofProperties)
+                .toList();
     }
 
     /** {@return the files whose change triggers a reload: the configuration file and the token files} */
     public List<Path> watchedFiles(LayeredConfiguration configuration) {
         Stream<Path> tokenFiles = Stream.of(TokenRole.values())
                 .flatMap(role ->
-                        configuration
-                                .setting(ProgramOptionTable.key(WebOptionsTranslator.tokenFileOption(role)))
-                                .stream())
+                        configuration.setting(Settings.key(WebOptionsTranslator.tokenFileOption(role))).stream())
                 .flatMap(setting -> setting.values().stream())
                 .map(Path::of);
         return Stream.concat(Stream.ofNullable(file), tokenFiles).toList();
@@ -119,7 +108,7 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
 
     private ParsedConfigFile readFile() {
         try {
-            return file == null ? ParsedConfigFile.empty() : ConfigFileReader.read(file, ProgramOptionTable.KEYS);
+            return sources.readFile(file);
         } catch (IOException unreadable) {
             throw new CommandException(
                     "cannot read the configuration file " + file + ": " + FailureMessageFormatter.reason(unreadable)
@@ -128,14 +117,7 @@ public record ConfigSources(@Nullable Path file, EnvironmentVariableSettings env
         }
     }
 
-    private LayeredConfiguration layeredOver(ParsedConfigFile content) {
-        return LayeredConfiguration.layered(
-                        ProgramOptionTable.KEYS, List.of(content.settings(), environment.settings(), flags))
-                .withFile(content);
-    }
-
-    private static @Nullable Path path(String variable) {
-        String text = QuoteStripper.unquoted(variable);
+    private static @Nullable Path path(String text) {
         try {
             return text.isBlank() ? null : Path.of(text);
         } catch (InvalidPathException e) {

@@ -11,11 +11,13 @@ import io.gossip.config.internal.source.SettingOrigin;
 import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.ServiceOffer;
+import io.gossip.transport.internal.option.HttpOptionTable;
+import io.gossip.transport.internal.option.ProgramOptionTable;
+import io.gossip.transport.internal.option.Settings;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
-import io.gossip.web.internal.settings.HttpOptionTable;
 import io.gossip.web.internal.settings.TokenFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +74,7 @@ public record ValidatedNodeConfig(
 
         // The valid settings are checked further, so that one run reports as many errors as possible.
         LayeredConfiguration valid = configuration.validPart();
-        Optional<RawSetting> logSetting = valid.setting(ProgramOptionTable.key(ProgramOptionTable.LOG));
+        Optional<RawSetting> logSetting = valid.setting(Settings.key(ProgramOptionTable.LOG));
         LogSettings log = LogSettings.parse(
                 logSetting.map(setting -> setting.values().get(0)).orElse(""));
         logSetting
@@ -128,7 +130,7 @@ public record ValidatedNodeConfig(
         if (service == null
                 || service.host() != null
                 || configuration
-                        .setting(ProgramOptionTable.key(ProgramOptionTable.SERVICE))
+                        .setting(Settings.key(ProgramOptionTable.SERVICE))
                         .isEmpty()
                 || member.web().getAdvertiseAddress() != null
                 || !HttpAddressAdvertiser.isLoopback(member.web().getHost())
@@ -204,7 +206,7 @@ public record ValidatedNodeConfig(
     }
 
     private static ConfigKey tokenFileKey(TokenRole role) {
-        return ProgramOptionTable.key(WebOptionsTranslator.tokenFileOption(role));
+        return Settings.key(WebOptionsTranslator.tokenFileOption(role));
     }
 
     private List<String> tokens(TokenRole role) {

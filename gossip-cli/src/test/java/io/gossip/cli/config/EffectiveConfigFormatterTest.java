@@ -7,13 +7,14 @@ import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.source.LayeredConfiguration;
 import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.source.SettingOrigin;
+import io.gossip.transport.internal.option.Settings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class EffectiveConfigFormatterTest {
     @Test
     void showsAComputedDefault() {
-        ConfigKeyCatalog keys = ProgramOptionTable.KEYS;
+        ConfigKeyCatalog keys = Settings.OF_PROGRAM;
         LayeredConfiguration configuration = LayeredConfiguration.layered(keys, List.of());
 
         assertThat(EffectiveConfigFormatter.lines(configuration))
@@ -24,7 +25,7 @@ final class EffectiveConfigFormatterTest {
 
     @Test
     void showsEveryKeyWithItsOrigin() {
-        ConfigKeyCatalog keys = ProgramOptionTable.KEYS;
+        ConfigKeyCatalog keys = Settings.OF_PROGRAM;
         RawSetting seeds = new RawSetting(
                 keys.find("seed").orElseThrow(), List.of("a:1", "b:2"), SettingOrigin.inFile("f.yaml", 1));
         RawSetting interval =

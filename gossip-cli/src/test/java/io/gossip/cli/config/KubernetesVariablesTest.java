@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.config.internal.source.EnvironmentVariableSettings;
 import io.gossip.config.internal.source.RawSetting;
+import io.gossip.transport.internal.option.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ class KubernetesVariablesTest {
 
     private static List<List<String>> values(String serviceHost) {
         Map<String, String> variables = Map.of("GOSSIP_SERVICE_HOST", serviceHost, "GOSSIP_SERVICE_PORT", "7280");
-        return EnvironmentVariableSettings.read(variables, ProgramOptionTable.KEYS, Set.of()).settings().stream()
+        return EnvironmentVariableSettings.read(variables, Settings.OF_PROGRAM, Set.of()).settings().stream()
                 .map(RawSetting::values)
                 .toList();
     }

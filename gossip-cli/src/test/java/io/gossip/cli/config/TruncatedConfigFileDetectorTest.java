@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.config.internal.fileparser.ConfigFileReader;
 import io.gossip.config.internal.source.ParsedConfigFile;
+import io.gossip.transport.internal.option.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +106,6 @@ final class TruncatedConfigFileDetectorTest {
     }
 
     private ParsedConfigFile read(String name, String text) throws IOException {
-        return ConfigFileReader.read(Files.writeString(directory.resolve(name), text), ProgramOptionTable.KEYS);
+        return ConfigFileReader.read(Files.writeString(directory.resolve(name), text), Settings.OF_PROGRAM);
     }
 }

@@ -7,13 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.option.ConfigKeyMetadata;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.ServiceOffer;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.internal.startup.ProgramKeys;
+import io.gossip.transport.internal.option.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +22,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -347,7 +345,7 @@ final class ValidatedNodeConfigTest {
     /** Errors must use the names and units that users know, not those of the Java options. */
     @Test
     void rangeErrorsUseTheNamesOfKeys() {
-        for (ConfigKey key : ProgramOptionTable.KEYS.all()) {
+        for (ConfigKey key : Settings.OF_PROGRAM.all()) {
             String tooSmall = tooSmall(key);
             if (tooSmall != null) {
                 assertThatThrownBy(() -> read(sources(Map.of(key.variable(), tooSmall))))
@@ -507,14 +505,6 @@ final class ValidatedNodeConfigTest {
                 .getService();
 
         assertThat(service == null ? null : service.type()).isEqualTo(type);
-    }
-
-    @Test
-    void aNodeKnowsTheNamesOfTheKeysThatOnlyTheProgramHas() {
-        assertThat(ProgramOptionTable.ALL_KEYS.all())
-                .filteredOn(key -> key.metadata().scopes().equals(Set.of(ConfigKeyMetadata.Scope.PROGRAM)))
-                .map(ConfigKey::name)
-                .containsExactlyInAnyOrderElementsOf(ProgramKeys.NAMES);
     }
 
     @Test

@@ -4,7 +4,6 @@ package io.gossip.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cli.config.DeferredChangePolicy;
-import io.gossip.cli.config.ProgramOptionTable;
 import io.gossip.cli.config.ValidatedNodeConfig;
 import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.config.internal.source.LayeredConfiguration;
@@ -12,6 +11,7 @@ import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.source.SettingOrigin;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.Reconfiguration;
+import io.gossip.transport.internal.option.Settings;
 import io.gossip.web.GossipServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ final class DeferredChangePolicyIT {
     void aKeyIsLiveExactlyIfARunningMemberAppliesItsChange() throws Exception {
         Map<String, String> changes = changes();
         TreeSet<String> untried = new TreeSet<>();
-        ProgramOptionTable.KEYS.all().forEach(key -> untried.add(key.name()));
+        Settings.OF_PROGRAM.all().forEach(key -> untried.add(key.name()));
         untried.removeAll(changes.keySet());
         // The verticles never see data-dir, and the TLS keys are live only if TLS is on before and after.
         assertThat(untried).containsExactly("data-dir", "tls-cert", "tls-key");
@@ -186,10 +186,10 @@ final class DeferredChangePolicyIT {
         List<RawSetting> settings = new ArrayList<>();
         values.forEach((name, value) ->
                 settings.add(new RawSetting(key(name), List.of(value), SettingOrigin.inFile("gossip.yaml", 1))));
-        return LayeredConfiguration.layered(ProgramOptionTable.KEYS, List.of(settings));
+        return LayeredConfiguration.layered(Settings.OF_PROGRAM, List.of(settings));
     }
 
     private static ConfigKey key(String name) {
-        return ProgramOptionTable.KEYS.find(name).orElseThrow();
+        return Settings.OF_PROGRAM.find(name).orElseThrow();
     }
 }

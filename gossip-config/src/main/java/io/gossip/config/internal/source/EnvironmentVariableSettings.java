@@ -7,7 +7,6 @@ import io.gossip.config.internal.text.NameSuggester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,10 +16,9 @@ import java.util.regex.Pattern;
  * The settings in the environment.
  *
  * @param settings the keys that are set; an empty variable sets nothing
- * @param unknown the names of the unknown {@code GOSSIP_} variables, in order
- * @param warnings one line for each of them, without its value
+ * @param unknown the unknown {@code GOSSIP_} variables, in the order of their names
  */
-public record EnvironmentVariableSettings(List<RawSetting> settings, List<String> unknown, List<String> warnings) {
+public record EnvironmentVariableSettings(List<RawSetting> settings, List<UnknownSetting> unknown) {
     /** The variables of the commands that call a member, and of the image's health check. A member inherits them. */
     public static final Set<String> OF_CLIENTS =
             Set.of("GOSSIP_URL", "GOSSIP_TOKEN", "GOSSIP_TOKEN_FILE", "GOSSIP_TLS_TRUST", "GOSSIP_PID");
@@ -38,7 +36,13 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
     public EnvironmentVariableSettings {
         settings = List.copyOf(settings);
         unknown = List.copyOf(unknown);
-        warnings = List.copyOf(warnings);
+    }
+
+    /** {@return one line for each unknown variable, without its value} */
+    public List<String> warnings() {
+        return unknown.stream()
+                .map(variable -> variable.warning("; correct its name or unset it"))
+                .toList();
     }
 
     /**
@@ -56,19 +60,16 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
         known.addAll(others);
         known.addAll(OF_CLIENTS);
         List<RawSetting> settings = new ArrayList<>();
-        List<String> unknown = new ArrayList<>();
+        List<UnknownSetting> unknown = new ArrayList<>();
         new TreeMap<>(variables).forEach((name, value) -> {
             ConfigKey key = byVariable.get(name);
             if (key != null && !value.isBlank() && !isPortLink(name, value) && !isHostLink(name, variables)) {
                 settings.add(setting(key, value));
             } else if (name.startsWith(PREFIX) && !known.contains(name) && !isServiceLink(name, value)) {
-                unknown.add(name);
+                unknown.add(unknown(name, value, known, keys));
             }
         });
-        return new EnvironmentVariableSettings(
-                settings,
-                unknown,
-                unknown.stream().map(name -> warning(name, known, keys)).toList());
+        return new EnvironmentVariableSettings(settings, unknown);
     }
 
     /** Returns whether a variable that is not a key was set by Kubernetes or Docker. */
@@ -96,7 +97,7 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
 
     /** {@return an environment that sets nothing} */
     public static EnvironmentVariableSettings empty() {
-        return new EnvironmentVariableSettings(List.of(), List.of(), List.of());
+        return new EnvironmentVariableSettings(List.of(), List.of());
     }
 
     private static RawSetting setting(ConfigKey key, String value) {
@@ -106,15 +107,14 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<String
                 new SettingOrigin(SettingOrigin.Kind.ENVIRONMENT, key.variable()));
     }
 
-    private static String warning(String name, Set<String> known, ConfigKeyCatalog keys) {
-        Optional<String> reason = keys.foreignReasonOfVariable(name);
-        if (reason.isPresent()) {
-            return "Ignoring environment variable " + name + ", because " + reason.get();
-        }
-        return "Ignoring unknown environment variable " + name
-                + NameSuggester.ofSetting(name.substring(PREFIX.length()), withoutPrefix(known))
-                        .map(nearest -> ", did you mean " + PREFIX + nearest + "?")
-                        .orElse("; correct its name or unset it");
+    private static UnknownSetting unknown(String name, String value, Set<String> known, ConfigKeyCatalog keys) {
+        return new UnknownSetting(
+                "environment variable",
+                name,
+                value,
+                NameSuggester.ofSetting(name.substring(PREFIX.length()), withoutPrefix(known))
+                        .map(PREFIX::concat),
+                keys.foreignReasonOfVariable(name));
     }
 
     private static List<String> withoutPrefix(Set<String> names) {

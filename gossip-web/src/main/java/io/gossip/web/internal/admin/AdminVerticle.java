@@ -13,8 +13,7 @@ import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.option.NodeOptionTable;
-import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
+import io.gossip.transport.internal.startup.ApplicationSettings;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;
@@ -91,12 +90,11 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
             return List.of();
         }
         JsonObject used = options.toJson();
-        return new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS)
-                .protections(Environment.of(vertx).settings(), TOKEN_KEYS).stream()
-                        .filter(setting -> !setting.namesFile(
-                                used.getString(setting.key().option().name())))
-                        .map(setting -> setting.origin().name(setting.key()))
-                        .toList();
+        return ApplicationSettings.of(Environment.of(vertx).settings()).protections(TOKEN_KEYS).stream()
+                .filter(setting ->
+                        !setting.namesFile(used.getString(setting.key().option().name())))
+                .map(setting -> setting.origin().name(setting.key()))
+                .toList();
     }
 
     private HostPort address() {

@@ -1,37 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.option;
 
-import static io.gossip.config.internal.option.ConfigKeyMetadata.Scope.PROGRAM;
-import static io.gossip.config.internal.option.ConfigKeyMetadata.Scope.VERTICLE;
-import static io.gossip.config.internal.option.ConfigKeyMetadata.Topic.HTTP;
 import static io.gossip.web.GossipWebOptions.*;
-import static io.gossip.web.WebSecurityOptions.DEFAULT_MAX_CONNECTIONS;
 
 import io.gossip.config.internal.option.Form;
 import io.gossip.config.internal.option.Option;
 import io.gossip.config.internal.option.OptionException;
 import io.gossip.config.internal.option.OptionTable;
-import io.gossip.config.internal.type.AddressType;
 import io.gossip.config.internal.type.BooleanType;
 import io.gossip.config.internal.type.TextType;
-import io.gossip.core.identity.GossipAddress;
+import io.gossip.config.internal.value.OptionValueStore;
 import io.gossip.transport.HostPort;
+import io.gossip.transport.internal.option.HttpOptionTable;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;
 import io.gossip.web.WebSecurityOptions;
-import io.gossip.web.internal.security.WebOrigin;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * The tables behind {@link GossipWebOptions} and {@link WebSecurityOptions}. Not meant for applications; they are public so that the program
- * can derive its flags from them. To add an option, add a row here and accessors to its options class.
- */
+/** The tables behind {@link GossipWebOptions} and {@link WebSecurityOptions}. The rows that are also settings come from {@link HttpOptionTable}. */
 public final class WebOptionTable {
-    private static final int MAX_CLIENTS = 1_000_000;
     private static final Form<String> NOT_BLANK = Form.text(WebOptionTable::checkNotBlank);
     /** The rows of {@link GossipWebOptions}. The map names the program's own keys that set rows without a key. */
     public static final OptionTable OPTIONS =
@@ -46,12 +37,8 @@ public final class WebOptionTable {
     public static final Option<Boolean> SET_KEY_BY_GET =
             OPTIONS.fixed("setKeyByGet", Form.truth(), DEFAULT_SET_KEY_BY_GET, "Whether GET /set_kv may write.");
 
-    public static final Option<Boolean> COMPARE_MEMBERS = OPTIONS.define(HTTP, "compareMembers", Form.truth())
-            .scopes(PROGRAM, VERTICLE)
-            .defaultValue(DEFAULT_COMPARE_MEMBERS)
-            .description("Whether `GET /api/v1/diff` may fetch another member's view of the cluster.")
-            .guidance("Turn it off if HTTP clients must not cause requests to other members.")
-            .fixed();
+    public static final Option<Boolean> COMPARE_MEMBERS =
+            OPTIONS.include(HttpOptionTable.WEB, HttpOptionTable.COMPARE_MEMBERS);
 
     public static final Option<Long> GOSSIP_INTERVAL = OPTIONS.live(
             "gossipIntervalMillis",
@@ -59,37 +46,17 @@ public final class WebOptionTable {
             DEFAULT_GOSSIP_INTERVAL_MILLIS,
             "The maximum age of the heartbeats in the response to GET /.");
 
-    public static final Option<Integer> MAX_EVENT_STREAMS = OPTIONS.define(
-                    HTTP, "maxEventStreams", Form.whole(0, MAX_CLIENTS))
-            .scopes(PROGRAM, VERTICLE)
-            .defaultValue(DEFAULT_MAX_EVENT_STREAMS)
-            .description("The maximum number of open event streams. 0 disables them.")
-            .guidance("Each stream holds a connection and memory. Requests beyond the limit are rejected.")
-            .live();
+    public static final Option<Integer> MAX_EVENT_STREAMS =
+            OPTIONS.include(HttpOptionTable.WEB, HttpOptionTable.MAX_EVENT_STREAMS);
 
-    public static final Option<Integer> MAX_HELD_ANSWERS = OPTIONS.define(
-                    HTTP, "maxHeldAnswers", Form.whole(0, MAX_CLIENTS))
-            .scopes(PROGRAM, VERTICLE)
-            .defaultValue(DEFAULT_MAX_HELD_ANSWERS)
-            .description("The maximum number of long polls that wait for a change. 0 disables them.")
-            .guidance("Each long poll holds a connection. Those beyond the limit are rejected with status 503.")
-            .live();
+    public static final Option<Integer> MAX_HELD_ANSWERS =
+            OPTIONS.include(HttpOptionTable.WEB, HttpOptionTable.MAX_HELD_ANSWERS);
 
-    public static final Option<Long> EVENT_LOG_BYTES = OPTIONS.define(HTTP, "eventLogBytes", Form.bytes(0, 1L << 40))
-            .scopes(PROGRAM, VERTICLE)
-            .defaultValue(DEFAULT_EVENT_LOG_BYTES)
-            .description("The memory for past events, from which interrupted event streams resume.")
-            .guidance("A larger log lets clients resume after longer interruptions, but needs more heap.")
-            .fixed();
+    public static final Option<Long> EVENT_LOG_BYTES =
+            OPTIONS.include(HttpOptionTable.WEB, HttpOptionTable.EVENT_LOG_BYTES);
 
-    public static final Option<String> ADVERTISE_ADDRESS = OPTIONS.define(
-                    HTTP, "advertiseAddress", new AddressType(WebOptionTable::checkAdvertiseAddress))
-            .key("http-advertise-addr")
-            .scopes(PROGRAM, VERTICLE)
-            .defaultText("the advertised host with the HTTP port")
-            .description("The address at which other members reach this member's HTTP API.")
-            .guidance("Set it behind NAT, a port mapping or a proxy. It must not be a wildcard.")
-            .fixed();
+    public static final Option<String> ADVERTISE_ADDRESS =
+            OPTIONS.include(HttpOptionTable.WEB, HttpOptionTable.ADVERTISE_ADDRESS);
 
     public static final Option<WebSecurityOptions> SECURITY = OPTIONS.fixed(
             "security",
@@ -112,80 +79,40 @@ public final class WebOptionTable {
             new BooleanType(/* quotesInvalidJson= */ false),
             false,
             "Whether clients need a token even if there are none.");
-    // An invalid value is not quoted in the error, because it may be a misplaced token.
-    public static final Option<Boolean> HEALTH_NEEDS_TOKEN = SECURITY_OPTIONS
-            .define(HTTP, "healthNeedsToken", new BooleanType(/* quotesInvalidJson= */ false))
-            .scopes(PROGRAM, VERTICLE)
-            .defaultValue(false)
-            .description("Whether the health checks under `/health` also need a token.")
-            .guidance("Load balancers and Kubernetes probes then have to send one. It has no effect without tokens.")
-            .fixed();
+    public static final Option<Boolean> HEALTH_NEEDS_TOKEN =
+            SECURITY_OPTIONS.include(HttpOptionTable.SECURITY, HttpOptionTable.HEALTH_NEEDS_TOKEN);
 
-    public static final Option<List<String>> ALLOWED_HOSTS = SECURITY_OPTIONS
-            .define(HTTP, "allowedHosts", Form.texts(WebOptionTable::checkHost))
-            .key("allowed-host")
-            .scopes(PROGRAM, VERTICLE)
-            .placeholder("HOST")
-            .defaultValue(List.of())
-            .defaultText("any name, or only localhost while HTTP listens on the loopback")
-            .description(
-                    "A host name by which clients may address this member. If any is set, requests for other names are "
-                            + "rejected.")
-            .guidance(
-                    "This prevents DNS rebinding. IP addresses, `localhost` and the listening host are always allowed.")
-            .live();
+    public static final Option<List<String>> ALLOWED_HOSTS =
+            SECURITY_OPTIONS.include(HttpOptionTable.SECURITY, HttpOptionTable.ALLOWED_HOSTS);
 
-    public static final Option<List<String>> CORS_ORIGINS = SECURITY_OPTIONS
-            .define(HTTP, "corsOrigins", Form.texts(WebOptionTable::checkOrigin))
-            .key("cors-origin")
-            .scopes(PROGRAM, VERTICLE)
-            .placeholder("ORIGIN")
-            .defaultValue(List.of())
-            .description("An origin, such as `https://ui.example`, whose web pages may use the HTTP API (CORS).")
-            .live();
+    public static final Option<List<String>> CORS_ORIGINS =
+            SECURITY_OPTIONS.include(HttpOptionTable.SECURITY, HttpOptionTable.CORS_ORIGINS);
 
     public static final Option<String> TLS_CERTIFICATE =
             SECURITY_OPTIONS.live("tlsCertificatePath", TextType.ANY, null, "The PEM file with the certificate chain.");
     public static final Option<String> TLS_KEY =
             SECURITY_OPTIONS.live("tlsKeyPath", TextType.ANY, null, "The PEM file with the private key.");
 
-    public static final Option<Integer> MAX_CONNECTIONS = SECURITY_OPTIONS
-            .define(HTTP, "maxConnections", Form.whole(1, 1_000_000))
-            .scopes(PROGRAM, VERTICLE)
-            .defaultValue(DEFAULT_MAX_CONNECTIONS)
-            .description("The maximum number of open HTTP connections.")
-            .guidance(
-                    "Each connection takes a file descriptor and memory. A connection beyond the limit is closed at once.")
-            .live();
+    public static final Option<Integer> MAX_CONNECTIONS =
+            SECURITY_OPTIONS.include(HttpOptionTable.SECURITY, HttpOptionTable.MAX_CONNECTIONS);
 
     private WebOptionTable() {}
 
+    /** {@return the JSON form of the web options, from the settings of their two tables and the values of {@link HttpOptionTable#OPTIONS}} It lacks the files. */
+    public static JsonObject webJson(JsonObject web, JsonObject security, OptionValueStore http, HostPort address) {
+        JsonObject ownSecurity = security.copy();
+        if (http.isSet(HttpOptionTable.READ_TOKEN_FILE) || http.isSet(HttpOptionTable.WRITE_TOKEN_FILE)) {
+            ownSecurity.put("tokenRequired", true); // without the files, it then refuses everybody instead of nobody
+        }
+        return web.copy()
+                .put("host", address.host())
+                .put("port", address.port())
+                .put("setKeyByGet", !http.get(HttpOptionTable.SET_KV_BY_POST_ONLY))
+                .put("security", ownSecurity);
+    }
+
     private static void checkNotBlank(String name, String value) {
         OptionException.unless(!value.isBlank(), name, "must not be blank");
-    }
-
-    private static void checkAdvertiseAddress(String name, String value) {
-        OptionException.unless(
-                HostPort.parse(name, value)
-                        .literal()
-                        .filter(GossipAddress::isWildcard)
-                        .isEmpty(),
-                name,
-                "must not be a wildcard, was '" + value + "'; set an address that the other members can reach");
-    }
-
-    private static void checkHost(String name, String host) {
-        OptionException.unless(
-                HostPort.canonicalHost(host).isPresent(),
-                name,
-                "must be a host name without a port, made of letters, digits, '.', '-' and '_', was '" + host + "'");
-    }
-
-    private static void checkOrigin(String name, String origin) {
-        OptionException.unless(
-                WebOrigin.parse(origin).isPresent(),
-                name,
-                "must be an origin like https://ui.example:8443, without a path or wildcard, was '" + origin + "'");
     }
 
     // The error never quotes the JSON, which contains a token.

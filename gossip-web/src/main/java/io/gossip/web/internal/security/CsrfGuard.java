@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
+import io.gossip.transport.internal.option.WebOrigin;
 import io.gossip.web.internal.routing.AccessLevel;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.http.HttpMethod;

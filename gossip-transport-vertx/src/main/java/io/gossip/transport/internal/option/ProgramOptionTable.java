@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.cli.config;
+package io.gossip.transport.internal.option;
 
 import static io.gossip.config.internal.option.ConfigKeyMetadata.Scope.PROGRAM;
 import static io.gossip.config.internal.option.ConfigKeyMetadata.Topic.DIAGNOSTICS;
 import static io.gossip.config.internal.option.ConfigKeyMetadata.Topic.GOSSIP;
 import static io.gossip.config.internal.option.ConfigKeyMetadata.Topic.STATE;
 
-import io.gossip.config.internal.key.ConfigKey;
-import io.gossip.config.internal.key.ConfigKeyCatalog;
 import io.gossip.config.internal.option.Form;
 import io.gossip.config.internal.option.Option;
 import io.gossip.config.internal.option.OptionTable;
@@ -17,24 +15,15 @@ import io.gossip.config.internal.type.MapOptionType;
 import io.gossip.config.internal.type.PathType;
 import io.gossip.config.internal.type.TextType;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.internal.option.NodeOptionTable;
-import io.gossip.transport.internal.startup.ReadyTimeoutSetting;
-import io.gossip.web.internal.option.WebOptionTable;
-import io.gossip.web.internal.settings.HttpOptionTable;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-/**
- * The options that only the program has, and the list of all keys that it accepts. {@link MemberLibraryOptions} translates these rows into the
- * options of the libraries.
- */
+/** The settings that only the {@code gossip} program has. It translates them into the options of the libraries. */
 public final class ProgramOptionTable {
     private static final Form<String> ADDRESS = new AddressType(HostPort::parse);
 
-    static final OptionTable OPTIONS = new OptionTable();
+    public static final OptionTable OPTIONS = new OptionTable();
 
-    static final Option<Integer> INTERVAL_MILLIS = OPTIONS.define(GOSSIP, "intervalMs", Form.whole(1, 3_600_000))
+    public static final Option<Integer> INTERVAL_MILLIS = OPTIONS.define(GOSSIP, "intervalMs", Form.whole(1, 3_600_000))
             .scopes(PROGRAM)
             .flagAlias("--interval_ms")
             .alternativeTo("gossip-interval")
@@ -42,7 +31,7 @@ public final class ProgramOptionTable {
             .description("The gossip interval in milliseconds. Set either this or `gossip-interval`.")
             .live();
 
-    static final Option<String> SERVICE = OPTIONS.define(STATE, "service", TextType.ANY)
+    public static final Option<String> SERVICE = OPTIONS.define(STATE, "service", TextType.ANY)
             .scopes(PROGRAM)
             .placeholder("NAME")
             .defaultText("api_gateway for a member on the loopback that has no offer, and otherwise none")
@@ -52,7 +41,7 @@ public final class ProgramOptionTable {
                             + "and `api_gateway` and `load_balancer`.")
             .live();
 
-    static final Option<Long> SHARD = OPTIONS.define(
+    public static final Option<Long> SHARD = OPTIONS.define(
                     STATE,
                     "shard",
                     new IntegerQuantityType<Long>(IntegerQuantityType.Unit.NONE, 0, Long.MAX_VALUE, number -> number))
@@ -61,13 +50,13 @@ public final class ProgramOptionTable {
             .description("The shard of the service. It must be 0 for a type without shards.")
             .live();
 
-    static final Option<String> SERVICE_HOST = OPTIONS.define(STATE, "serviceHost", ADDRESS)
+    public static final Option<String> SERVICE_HOST = OPTIONS.define(STATE, "serviceHost", ADDRESS)
             .scopes(PROGRAM)
             .defaultText("the advertised HTTP address")
             .description("The address at which clients reach the service.")
             .live();
 
-    static final Option<Map<String, Boolean>> SERVICE_TYPES = OPTIONS.define(
+    public static final Option<Map<String, Boolean>> SERVICE_TYPES = OPTIONS.define(
                     STATE, "serviceTypes", new MapOptionType<>(Form.truth()))
             .key("service-type")
             .scopes(PROGRAM)
@@ -76,7 +65,8 @@ public final class ProgramOptionTable {
             .description("An additional service type, and whether it has shards (`true` or `false`).")
             .fixed();
 
-    static final Option<Map<String, String>> OFFERS = OPTIONS.define(STATE, "offers", new MapOptionType<>(TextType.ANY))
+    public static final Option<Map<String, String>> OFFERS = OPTIONS.define(
+                    STATE, "offers", new MapOptionType<>(TextType.ANY))
             .key("offer")
             .scopes(PROGRAM)
             .placeholder("NAME=CHECK")
@@ -88,7 +78,7 @@ public final class ProgramOptionTable {
                     + " punctuation except `_.~:/@=-`.")
             .live();
 
-    static final Option<Map<String, String>> INITIAL_KEYS = OPTIONS.define(
+    public static final Option<Map<String, String>> INITIAL_KEYS = OPTIONS.define(
                     STATE, "initialKeys", new MapOptionType<>(TextType.ANY))
             .key("set")
             .scopes(PROGRAM)
@@ -97,14 +87,14 @@ public final class ProgramOptionTable {
             .description("A key that this member sets at startup. The keys are written in the given order.")
             .live();
 
-    static final Option<String> DATA_DIR = OPTIONS.define(STATE, "dataDir", PathType.DIRECTORY)
+    public static final Option<String> DATA_DIR = OPTIONS.define(STATE, "dataDir", PathType.DIRECTORY)
             .scopes(PROGRAM)
             .defaultText("none; nothing is persisted")
             .description("The directory in which this member persists its keys, peers and generation across restarts.")
             .guidance("Each member needs a directory of its own.")
             .fixed();
 
-    static final Option<String> LOG = OPTIONS.define(DIAGNOSTICS, "log", TextType.ANY)
+    public static final Option<String> LOG = OPTIONS.define(DIAGNOSTICS, "log", TextType.ANY)
             .scopes(PROGRAM)
             .placeholder("LEVELS")
             .defaultText("info")
@@ -113,43 +103,5 @@ public final class ProgramOptionTable {
                             + "for JSON lines, separated by commas.")
             .live();
 
-    /** The keys that most users need, which the help text lists first. */
-    private static final List<String> LEADING_KEYS =
-            List.of("listen-addr", "gossip-addr", "advertise-addr", "seed", "interval-ms");
-
-    /** The keys of the program and of the libraries. */
-    static final ConfigKeyCatalog ALL_KEYS = allKeys();
-
-    /** The keys that the program accepts. */
-    public static final ConfigKeyCatalog KEYS = new ConfigKeyCatalog(ALL_KEYS.all().stream()
-                    .filter(key -> key.metadata().scopes().contains(PROGRAM))
-                    .toList())
-            .withForeign(
-                    ALL_KEYS.all().stream().map(ConfigKey::name).toList(),
-                    "only applications have this setting, and not the gossip program");
-
     private ProgramOptionTable() {}
-
-    /** {@return the key of one of these rows, or of a row of {@link HttpOptionTable}} */
-    static ConfigKey key(Option<?> option) {
-        return ConfigKey.of(OPTIONS, option)
-                .or(() -> ConfigKey.of(HttpOptionTable.OPTIONS, option))
-                .orElseThrow();
-    }
-
-    private static ConfigKeyCatalog allKeys() {
-        ConfigKeyCatalog inTableOrder = new ConfigKeyCatalog(Stream.of(
-                        NodeOptionTable.OPTIONS,
-                        OPTIONS,
-                        ReadyTimeoutSetting.OPTIONS,
-                        HttpOptionTable.OPTIONS,
-                        WebOptionTable.OPTIONS,
-                        WebOptionTable.SECURITY_OPTIONS)
-                .flatMap(table -> ConfigKeyCatalog.of(table).all().stream())
-                .toList());
-        Stream<ConfigKey> leading =
-                LEADING_KEYS.stream().map(name -> inTableOrder.find(name).orElseThrow());
-        return new ConfigKeyCatalog(
-                Stream.concat(leading, inTableOrder.all().stream()).toList());
-    }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.web.internal.security;
+package io.gossip.transport.internal.option;
 
 import io.gossip.transport.HostPort;
 import java.util.Locale;
@@ -36,7 +36,7 @@ public record WebOrigin(String scheme, String host, int port) {
     }
 
     /** Returns whether {@code HOST} or {@code HOST:PORT} has the host of this origin, ignoring the port. */
-    boolean hasHostOf(String authority) {
+    public boolean hasHostOf(String authority) {
         return parse(scheme + "://" + authority)
                 .filter(other -> other.host.equals(host))
                 .isPresent();
@@ -45,7 +45,7 @@ public record WebOrigin(String scheme, String host, int port) {
     /**
      * Returns whether {@code HOST} or {@code HOST:PORT}, as in a {@code Host} header, has this origin's host and port.
      */
-    boolean hasAuthority(String authority) {
+    public boolean hasAuthority(String authority) {
         return parse(scheme + "://" + authority).equals(Optional.of(this));
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.web.internal.security;
+package io.gossip.transport.internal.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

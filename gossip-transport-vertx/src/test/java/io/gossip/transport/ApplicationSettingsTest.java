@@ -4,8 +4,8 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.transport.internal.option.NodeOptionTable;
-import io.gossip.transport.internal.startup.EmbeddedNodeConfigReader;
+import io.gossip.transport.internal.environment.ProcessSettings;
+import io.gossip.transport.internal.startup.ApplicationSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class EmbeddedNodeConfigReaderTest {
-    private static final EmbeddedNodeConfigReader SETTINGS = new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS);
-
+class ApplicationSettingsTest {
     private static final String SIGNER = "3e8a1c3cf117c03ea390ded434d981fcd6b627076ddf3ef4cf1885be90dda2de";
 
     private final Properties properties = new Properties();
@@ -40,8 +38,8 @@ class EmbeddedNodeConfigReaderTest {
     }
 
     private static int peerPort(Map<String, String> variables) {
-        return new GossipNodeOptions(
-                        new EmbeddedNodeConfigReader(NodeOptionTable.OPTIONS).read(new Properties(), variables))
+        return new GossipNodeOptions(ApplicationSettings.of(new ProcessSettings(variables, Properties::new))
+                        .node())
                 .getPeerPort();
     }
 
@@ -175,6 +173,7 @@ class EmbeddedNodeConfigReaderTest {
     }
 
     private static GossipNodeOptions optionsOf(Properties properties, Map<String, String> environment) {
-        return new GossipNodeOptions(SETTINGS.read(properties, environment));
+        return new GossipNodeOptions(ApplicationSettings.of(new ProcessSettings(environment, () -> properties))
+                .node());
     }
 }
