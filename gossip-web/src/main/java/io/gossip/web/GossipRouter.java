@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The application's server may be public, so {@link #allowedHosts} and {@link #readers} have no defaults. The router
  * is read-only unless it has {@link #writers}, and never writes in response to GET. Unlike {@link GossipWebVerticle}, it
  * serves no metrics, sends no requests to other members and advertises no address. TLS, CORS, and the limits on
- * connections, idle time and headers are those of the application's server.
+ * connections, idle time and headers are those of the application's server, whose default request line of 4 KiB limits
+ * the length of keys. The router's own limits on bodies, slow clients, event streams and long polls still apply. The
+ * dashboard's files, {@code /docs} and {@code /openapi.json} have no data of the cluster, and need no permission.
  *
  * <p><b>Threads:</b> the builder is not thread-safe. The router works on the context that built it, and accepts requests
  * from any thread.
