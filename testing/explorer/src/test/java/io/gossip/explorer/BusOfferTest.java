@@ -22,11 +22,13 @@ import io.gossip.explorer.OfferCluster.Kind;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +65,7 @@ class BusOfferTest {
 
     private final class Stock extends VerticleBase {
         private final Member member;
+        private BooleanSupplier isRegistered = () -> false;
 
         Stock(Member member) {
             this.member = member;
@@ -74,6 +78,7 @@ class BusOfferTest {
                 vertx.setTimer(workMillis, done -> message.reply("ok"));
             });
             consumers.put(member, consumer);
+            isRegistered = consumer::isRegistered;
             OfferOptions options =
                     new OfferOptions().putMetadata("version", "2").setCheck(this::check);
             return registry(member).offer("stock", consumer, options).onSuccess(offer -> offers.put(member, offer));
@@ -89,7 +94,7 @@ class BusOfferTest {
 
         @Override
         public Future<?> stop() {
-            registeredAtStop.add(requireNonNull(consumers.get(member)).isRegistered());
+            registeredAtStop.add(isRegistered.getAsBoolean());
             return Future.succeededFuture();
         }
     }
@@ -342,6 +347,82 @@ class BusOfferTest {
             shop.undeploy(shop.two);
 
             assertThat(served).hasSize(100);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStopWaitsForTheMessagesThatAPausedConsumerHasBuffered(boolean isUnconfirmedClose) {
+        run(shop -> {
+            shop.undeploy(shop.one);
+            if (isUnconfirmedClose) {
+                shop.dropCapability(shop.caller);
+            }
+            List<Object> jobs = new ArrayList<>();
+            String id = shop.cluster.deploy(shop.one, context -> {
+                MessageConsumer<Object> consumer = context.owner().eventBus().consumer("jobs");
+                consumer.handler(job -> {
+                    consumer.pause();
+                    jobs.add(job.body());
+                    context.owner().setTimer(200, done -> consumer.resume());
+                });
+                return registry(shop.one).offer("jobs", consumer);
+            });
+            shop.cluster.call(shop.caller, vertx -> {
+                for (int i = 0; i < 40; i++) {
+                    vertx.eventBus().send("jobs", i);
+                }
+                return Future.succeededFuture();
+            });
+
+            shop.cluster.simulation.await(
+                    isUnconfirmedClose ? shop.one.stop() : shop.one.call(vertx -> vertx.undeploy(id)));
+
+            assertThat(jobs).hasSize(40);
+        });
+    }
+
+    @Test
+    void aConsumerThatStaysPausedIsUnregisteredAtTheLimit() {
+        run(shop -> {
+            shop.cluster.call(shop.one, vertx -> {
+                requireNonNull(consumers.get(shop.one)).pause();
+                return Future.succeededFuture(vertx.eventBus().publish(address, "news"));
+            });
+
+            assertThat(shop.cluster.millisUntil(shop.one.call(vertx -> vertx.undeploy(shop.deployments.get(shop.one)))))
+                    .isBetween(10_000L, 10_500L);
+            assertThat(registeredAtStop).containsExactly(false, false);
+        });
+    }
+
+    /** The consumers pass their messages on, so that some are on their way to each of them at all times. */
+    @Test
+    void theStopOfOneOfTwoDeploymentsInAMemberLosesNoMessage() {
+        OfferCluster.run(cluster -> {
+            Member member = cluster.add(Kind.MANAGER, node -> {});
+            List<Object> arrived = new ArrayList<>();
+            Deployable relay = context -> {
+                EventBus bus = context.owner().eventBus();
+                return registry(member).offer("stock", bus.consumer(address, message -> {
+                    if (isLoading) {
+                        bus.send(address, message.body());
+                    } else {
+                        arrived.add(message.body());
+                    }
+                }));
+            };
+            String older = cluster.deploy(member, relay);
+            cluster.deploy(member, relay);
+            for (int i = 0; i < 8; i++) {
+                cluster.call(member, vertx -> vertx.eventBus().sender(address).write("job"));
+            }
+
+            cluster.call(member, vertx -> vertx.undeploy(older));
+
+            isLoading = false;
+            cluster.sleep(100);
+            assertThat(arrived).hasSize(8);
         });
     }
 

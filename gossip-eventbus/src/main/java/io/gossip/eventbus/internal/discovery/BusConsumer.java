@@ -2,6 +2,7 @@
 package io.gossip.eventbus.internal.discovery;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.eventbus.internal.vertx.MessageConsumers;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -49,17 +50,27 @@ record BusConsumer(MessageConsumer<?> consumer, Context context) {
         };
     }
 
-    /** Unregisters on the consumer's context, behind the messages that wait there. It does not wait for other members. */
-    Future<Void> unregister() {
-        Promise<Void> done = Promise.promise();
-        Runnable task = () -> {
-            consumer.unregister();
-            done.complete();
-        };
+    /** Takes the consumer off the bus. It still handles the messages that it has got. */
+    void detach() {
+        MessageConsumers.detach(consumer);
+    }
+
+    /** {@return whether the consumer has messages left, behind those that wait on its context} */
+    Future<Boolean> hasBacklog() {
+        return onContext(() -> MessageConsumers.hasBacklog(consumer));
+    }
+
+    /** Unregisters the consumer, which discards its backlog. It does not wait for other members. */
+    Future<?> unregister() {
+        return onContext(consumer::unregister);
+    }
+
+    private <T> Future<T> onContext(Supplier<T> task) {
+        Promise<T> done = Promise.promise();
         try {
-            context.runOnContext(now -> task.run());
+            context.runOnContext(now -> done.complete(task.get()));
         } catch (RejectedExecutionException ended) {
-            task.run();
+            done.complete(task.get());
         }
         return done.future();
     }

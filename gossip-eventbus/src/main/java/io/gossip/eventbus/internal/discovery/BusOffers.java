@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,8 +32,11 @@ import java.util.stream.Stream;
  * <p><b>Threads:</b> confined to the context of the offers.
  */
 final class BusOffers {
-    /** The limit of each of the two waits for work in progress. Together, they take as long as the shutdown of a server. */
-    private static final long WAIT_MILLIS = 5_000;
+    /** The limit of all waits for work in progress, which is that of the shutdown of a server. */
+    private static final long STOP_MILLIS = 10_000;
+
+    /** The part of that time in which a consumer still takes new messages. */
+    private static final long IDLE_MILLIS = 5_000;
 
     private static final long POLL_MILLIS = 50;
 
@@ -130,31 +135,70 @@ final class BusOffers {
     }
 
     /**
-     * Unregisters the consumers of a withdrawn claim. The first wait is for their backlog, which Vert.x would drop. The second is for
-     * the replies of a consumer that has never become idle, as the last one of its address. It does nothing for a server.
+     * Unregisters the consumers of a withdrawn claim. It does nothing for a server.
+     *
+     * <p>The last consumers of an address in this member first wait until their messages cease, because other members may have no better
+     * choice. Then the consumers leave the bus, work off their backlog, which an unregistration would discard, and send their last replies.
      */
     Future<Void> unregister(Claim claim) {
         Binding binding = bindings.get(claim);
         if (binding == null) {
             return Future.succeededFuture();
         }
-        return await(deliveries.idle(binding.address), WAIT_MILLIS).compose(idle -> {
-            Future<?> unregistered = Future.join(
-                    binding.consumers.stream().map(BusConsumer::unregister).toList());
-            Future<Void> answered = table.loop
-                    .call(() -> unregistered)
-                    .compose(done -> await(deliveries.answered(binding.address), WAIT_MILLIS))
-                    .andThen(done -> remove(claim));
-            return table.loop.within(WAIT_MILLIS, answered).otherwiseEmpty();
-        });
+        long endNanos = endNanos();
+        BooleanSupplier isIdle = deliveries.idle(binding.address);
+        return await(() -> hasSuccessor(binding) || isIdle.getAsBoolean(), IDLE_MILLIS)
+                .compose(idle -> {
+                    binding.consumers.forEach(BusConsumer::detach);
+                    return finish(binding, endNanos, BusConsumer::unregister, () -> remove(claim));
+                });
     }
 
-    /** Waits for the open requests of a withdrawn claim, whose consumers stay registered and avoided until Vert.x has closed. */
+    private boolean hasSuccessor(Binding ending) {
+        return bindings.values().stream()
+                .anyMatch(other -> other.claim.isActive() && other.address.equals(ending.address));
+    }
+
+    /** Waits for the work of a withdrawn claim, whose consumers stay registered and avoided until Vert.x has closed. */
     Future<Void> leaveToClose(Claim claim) {
         Binding binding = bindings.get(claim);
         return binding == null
                 ? Future.succeededFuture()
-                : await(deliveries.answered(binding.address), 2 * WAIT_MILLIS);
+                : finish(binding, endNanos(), consumer -> Future.succeededFuture(), () -> {});
+    }
+
+    private long endNanos() {
+        return table.clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(STOP_MILLIS);
+    }
+
+    private long millisUntil(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nanos - table.clock.getAsLong());
+    }
+
+    /** The steps go on after the limit has completed the result, because a blocked context can delay them. */
+    private Future<Void> finish(
+            Binding binding, long endNanos, Function<BusConsumer, Future<?>> afterBacklog, Runnable afterReplies) {
+        List<Future<Void>> ended = binding.consumers.stream()
+                .map(consumer -> awaitBacklog(consumer, endNanos)
+                        .compose(empty -> table.loop.call(
+                                () -> afterBacklog.apply(consumer).<Void>mapEmpty())))
+                .toList();
+        Future<Void> answered = Future.join(ended)
+                .compose(done -> await(deliveries.answered(binding.address), millisUntil(endNanos)))
+                .andThen(done -> afterReplies.run());
+        return table.loop
+                .within(Math.max(0, millisUntil(endNanos)) + 2 * POLL_MILLIS, answered)
+                .otherwiseEmpty();
+    }
+
+    /** It begins with a delay, because a sender's thread that has just chosen the consumer may not have passed its message on yet. */
+    private Future<Void> awaitBacklog(BusConsumer consumer, long endNanos) {
+        return table.loop
+                .delay(POLL_MILLIS)
+                .compose(due -> table.loop.call(consumer::hasBacklog))
+                .compose(hasBacklog -> hasBacklog && millisUntil(endNanos) > 0
+                        ? awaitBacklog(consumer, endNanos)
+                        : Future.succeededFuture());
     }
 
     private Future<Void> await(BooleanSupplier condition, long leftMillis) {
