@@ -26,10 +26,6 @@ public record TransportHealth(
         refused = Map.copyOf(refused);
     }
 
-    TransportHealth withRejections(Map<String, Long> byReason) {
-        return new TransportHealth(state, reopens, sendFailures, engineFailures, lastError, byReason);
-    }
-
     /** The state of a socket. */
     public enum State {
         /** The socket sends and receives. */

@@ -4,7 +4,10 @@ package io.gossip.transport;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.option.NodeDefaults;
 import io.gossip.transport.internal.option.NodeOptionTable;
+import io.gossip.transport.internal.socket.NettyUdpSocket;
+import io.gossip.transport.internal.socket.VertxUdpSocket;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,15 +28,7 @@ public final class UdpTransport implements Transport {
     private static final Logger LOG = VertxAwareLoggerFactory.of(UdpTransport.class);
 
     /** The default size of the receive buffer: 1 MiB. */
-    public static final int DEFAULT_RECEIVE_BUFFER_BYTES = 1024 * 1024;
-
-    /**
-     * The default of Linux. macOS rejects a datagram that exceeds the send buffer, which has 9,216 bytes there with Netty's native
-     * transport.
-     */
-    static final int SEND_BUFFER_BYTES = 212_992;
-
-    static final int MAX_DATAGRAM_BYTES = SharedEventLoopUdpBuffers.MAX_DATAGRAM_BYTES;
+    public static final int DEFAULT_RECEIVE_BUFFER_BYTES = NodeDefaults.DEFAULT_RECEIVE_BUFFER_BYTES;
 
     private final int receiveBufferBytes;
     private final boolean plainSocket;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.transport.internal.environment.ProcessSettings;
-import io.gossip.transport.internal.startup.ApplicationSettings;
+import io.gossip.transport.internal.option.ApplicationSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

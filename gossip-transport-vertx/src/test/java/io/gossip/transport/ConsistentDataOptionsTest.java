@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossip.transport.internal.environment.ProcessSettings;
-import io.gossip.transport.internal.startup.ApplicationSettings;
+import io.gossip.transport.internal.option.ApplicationSettings;
+import io.gossip.transport.internal.option.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,12 +62,12 @@ class ConsistentDataOptionsTest {
         GossipNodeOptions options = ofVariable("GOSSIP_CONSISTENT_DATA_DIR", "data");
 
         assertThatIllegalArgumentException()
-                .isThrownBy(options::checkDurability)
+                .isThrownBy(NodeSettings.of(options)::checkDurability)
                 .withMessageContaining("expected-members");
-        options.setExpectedMembers(3).checkDurability();
+        NodeSettings.of(options.setExpectedMembers(3)).checkDurability();
         options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
         assertThatIllegalArgumentException()
-                .isThrownBy(options::checkDurability)
+                .isThrownBy(NodeSettings.of(options)::checkDurability)
                 .withMessageContaining("quorum-recovery");
     }
 

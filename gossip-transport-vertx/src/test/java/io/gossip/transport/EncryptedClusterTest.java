@@ -9,6 +9,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.internal.driver.EngineConfigFactory;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
 import java.nio.file.Files;

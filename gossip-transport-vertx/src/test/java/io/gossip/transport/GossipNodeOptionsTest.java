@@ -10,7 +10,8 @@ import io.gossip.core.engine.ProtocolChoice;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.driver.EngineConfigFactory;
+import io.gossip.transport.internal.option.NodeSettings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Method;
@@ -206,7 +207,7 @@ class GossipNodeOptionsTest {
     })
     void lowersDefaultLimitsOnSmallHeap(long heapBytes, int streamBytes, long stateBytes) {
         assertThat(EngineConfigFactory.maxStreamBytes(heapBytes)).isEqualTo(streamBytes);
-        assertThat(NodeInternals.maxStateBytes(new GossipNodeOptions(), heapBytes))
+        assertThat(NodeSettings.of(new GossipNodeOptions()).maxStateBytes(heapBytes))
                 .isEqualTo(stateBytes);
     }
 
@@ -254,11 +255,11 @@ class GossipNodeOptionsTest {
 
         assertThat(unset.toJson().fieldNames()).doesNotContain("maxStreamBytes", "maxStateBytes");
         assertThat(EngineConfigFactory.maxStreamBytes(unset, 64L << 20)).isEqualTo(2 << 20);
-        assertThat(NodeInternals.maxStateBytes(unset, 64L << 20)).isEqualTo(16L << 20);
+        assertThat(NodeSettings.of(unset).maxStateBytes(64L << 20)).isEqualTo(16L << 20);
         GossipNodeOptions set =
                 new GossipNodeOptions().setMaxStreamBytes(70_000).setMaxStateBytes(2_000_000L);
         assertThat(EngineConfigFactory.maxStreamBytes(set, 64L << 20)).isEqualTo(70_000);
-        assertThat(NodeInternals.maxStateBytes(set, 64L << 20)).isEqualTo(2_000_000);
+        assertThat(NodeSettings.of(set).maxStateBytes(64L << 20)).isEqualTo(2_000_000);
         assertThat(set.setMaxStreamBytes(null).setMaxStateBytes(null)).isEqualTo(unset);
     }
 

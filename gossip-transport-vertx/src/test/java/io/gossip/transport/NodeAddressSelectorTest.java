@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
-import io.gossip.transport.AddressSelectionRules.Seed;
+import io.gossip.transport.internal.address.AddressSelectionRules;
+import io.gossip.transport.internal.address.AddressSelectionRules.Seed;
+import io.gossip.transport.internal.address.NodeAddressSelector;
 import io.gossip.transport.internal.discovery.HostResolver;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.NodeStarter;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
@@ -492,7 +495,7 @@ class NodeAddressSelectorTest {
                 new NodeAddressSelector.Network(resolver, routes),
                 addressHints,
                 GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE));
-        return context.call(start::run);
+        return context.call(start::run).map(GossipNode::new);
     }
 
     /** Makes the in-memory network pass for that of a machine, which has wildcard addresses. */

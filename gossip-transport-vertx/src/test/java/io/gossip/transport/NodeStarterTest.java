@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.internal.address.NodeAddressSelector;
 import io.gossip.transport.internal.discovery.HostResolver;
+import io.gossip.transport.internal.node.NodeStarter;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -60,6 +62,6 @@ class NodeStarterTest {
                 new NodeAddressSelector.Network(resolver, routes),
                 ClusterManagerAddressHints.NONE,
                 GroupCommitStoreWriter.Limits.forHeap(Long.MAX_VALUE));
-        return context.call(start::run);
+        return context.call(start::run).map(GossipNode::new);
     }
 }

@@ -10,7 +10,9 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.internal.address.NodeAddressSelector;
 import io.gossip.transport.internal.discovery.HostResolver;
+import io.gossip.transport.internal.node.NodeStarter;
 import io.gossip.transport.internal.persistence.GroupCommitStoreWriter;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
@@ -522,7 +524,7 @@ class PersistentNodeTest {
                 new NodeAddressSelector.Network(HostResolver.of(context), new FakeNetworkRoutes()),
                 ClusterManagerAddressHints.NONE,
                 limits);
-        return context.call(start::run);
+        return context.call(start::run).map(GossipNode::new);
     }
 
     private static void await(Future<WriteResult> write) {

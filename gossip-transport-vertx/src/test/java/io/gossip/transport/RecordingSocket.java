@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An open socket that the test's thread drives. It records received datagrams and the contexts of its handlers. */
-final class RecordingSocket {
-    final GossipSocket socket;
-    final BlockingQueue<Datagram> received = new LinkedBlockingQueue<>();
-    final List<Throwable> broken = new CopyOnWriteArrayList<>();
-    final List<@Nullable Context> contexts = new CopyOnWriteArrayList<>();
+public final class RecordingSocket {
+    public final GossipSocket socket;
+    public final BlockingQueue<Datagram> received = new LinkedBlockingQueue<>();
+    public final List<Throwable> broken = new CopyOnWriteArrayList<>();
+    public final List<@Nullable Context> contexts = new CopyOnWriteArrayList<>();
     final Context context;
 
     private RecordingSocket(GossipSocket socket, Context context) {
@@ -36,30 +36,30 @@ final class RecordingSocket {
         });
     }
 
-    static Future<RecordingSocket> tryOpen(Vertx vertx, Transport transport, GossipAddress address) {
+    public static Future<RecordingSocket> tryOpen(Vertx vertx, Transport transport, GossipAddress address) {
         return Waiting.onContext(vertx, () -> {
             Context context = vertx.getOrCreateContext();
             return transport.open(vertx, address).map(socket -> new RecordingSocket(socket, context));
         });
     }
 
-    static RecordingSocket open(Vertx vertx, Transport transport, GossipAddress address) {
+    public static RecordingSocket open(Vertx vertx, Transport transport, GossipAddress address) {
         return Waiting.result(tryOpen(vertx, transport, address));
     }
 
-    GossipAddress address() {
+    public GossipAddress address() {
         return socket.localAddress();
     }
 
-    Future<Void> send(byte[] datagram, GossipAddress target) {
+    public Future<Void> send(byte[] datagram, GossipAddress target) {
         return on(() -> socket.send(datagram, target));
     }
 
-    Future<Void> close() {
+    public Future<Void> close() {
         return on(socket::close);
     }
 
-    Datagram next() {
+    public Datagram next() {
         try {
             Datagram datagram = received.poll(Waiting.TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (datagram == null) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
+import io.gossip.transport.internal.socket.NettyUdpSocket;
+import io.gossip.transport.internal.socket.VertxUdpSocket;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.ContextInternal;

@@ -7,7 +7,7 @@ import io.gossip.cli.console.TextTable;
 import io.gossip.config.internal.source.ConfigException;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
-import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.node.SecretRule;
 import io.gossip.transport.internal.option.Settings;
 import io.gossip.transport.internal.startup.ClusterIdCheck;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
@@ -144,7 +144,7 @@ public final class ConfigCommand implements Callable<Integer> {
                 .filter(address -> !HttpAddressAdvertiser.isLoopback(address.host()))
                 .filter(address -> !mustBeCertain || address.literal().isPresent())
                 .findFirst()
-                .flatMap(address -> NodeInternals.missingSecret(
+                .flatMap(address -> SecretRule.missingSecret(
                         node,
                         "With " + address + ", the member " + (mustBeCertain ? "will" : "may")
                                 + " refuse to start: it would listen beyond the loopback"));

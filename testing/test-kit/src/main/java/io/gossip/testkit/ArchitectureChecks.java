@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +62,28 @@ public final class ArchitectureChecks {
      */
     public static void checkTiers(
             JavaClasses types, String root, List<Set<String>> tiers, BiPredicate<String, String> isExempt) {
+        checkTiers(types, root, tiers, name -> relativePackage(name, root), isExempt);
+    }
+
+    /**
+     * Like {@link #checkTiers}, but the tiers list each top-level class of the root package by its simple name. So an internal package
+     * can lie above the values that it takes, and below the class that creates it. Nothing is exempt.
+     */
+    public static void checkTiersWithApi(JavaClasses types, String root, List<Set<String>> tiers) {
+        UnaryOperator<String> placeOf = name -> relativePackage(name, root).isEmpty()
+                ? name.substring(root.length() + 1).replaceFirst("\\$.*", "")
+                : relativePackage(name, root);
+        JavaClasses code = types.that(
+                describe("are not package-info", type -> !type.getName().endsWith("-info")));
+        checkTiers(code, root, tiers, placeOf, (user, used) -> false);
+    }
+
+    private static void checkTiers(
+            JavaClasses types,
+            String root,
+            List<Set<String>> tiers,
+            UnaryOperator<String> placeOf,
+            BiPredicate<String, String> isExempt) {
         if (types.isEmpty()) {
             throw new AssertionError("there are no classes to check in " + root);
         }
@@ -74,11 +97,11 @@ public final class ArchitectureChecks {
         }
         Map<String, Set<String>> uses = new TreeMap<>();
         for (JavaClass type : types) {
-            String user = relativePackage(type.getName(), root);
+            String user = placeOf.apply(type.getName());
             Set<String> used = uses.computeIfAbsent(user, absent -> new TreeSet<>());
             ConstantPool.classesOf(type.getName())
                     .filter(name -> types.contain(name) && !isExempt.test(user, name))
-                    .forEach(name -> used.add(relativePackage(name, root)));
+                    .forEach(name -> used.add(placeOf.apply(name)));
             used.remove(user);
         }
         if (!uses.keySet().equals(tierOf.keySet())) {

@@ -6,7 +6,7 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.TransportHealth;
-import io.gossip.transport.internal.node.NodeHealth;
+import io.gossip.transport.internal.health.NodeHealth;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import java.util.ArrayList;

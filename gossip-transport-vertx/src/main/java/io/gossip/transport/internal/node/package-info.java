@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * The other modules' view of a running node: its internal operations, the faults that it observes in
- * itself, and the cluster singletons that members announce.
- */
+/** Assembles a node from its parts, and gives the other modules their view of it. */
 @NullMarked
 package io.gossip.transport.internal.node;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** The table that defines the options of a node. */
+/** The tables that define the settings, and the reading of an application's settings. */
 @NullMarked
 package io.gossip.transport.internal.option;
 

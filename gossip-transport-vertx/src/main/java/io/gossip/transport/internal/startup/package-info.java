@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * A node's start-up values: its options from system properties, environment variables and a configuration file,
- * its node id, and the inputs and the result of choosing its addresses.
- */
+/** A node's start-up values: its node id, and the inputs and the result of choosing its addresses. */
 @NullMarked
 package io.gossip.transport.internal.startup;
 

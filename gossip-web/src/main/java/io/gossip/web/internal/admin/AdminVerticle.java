@@ -13,7 +13,7 @@ import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.startup.ApplicationSettings;
+import io.gossip.transport.internal.option.ApplicationSettings;
 import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.gossip.web.AccessToken;
 import io.gossip.web.GossipWebOptions;

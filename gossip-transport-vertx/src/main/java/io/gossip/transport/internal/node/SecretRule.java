@@ -1,0 +1,156 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.transport.internal.node;
+
+import io.gossip.config.internal.option.OptionTable;
+import io.gossip.config.internal.source.RawSetting;
+import io.gossip.config.internal.text.ErrorTextSanitizer;
+import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.PlainDatagrams;
+import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.environment.ProcessSettings;
+import io.gossip.transport.internal.environment.Workers;
+import io.gossip.transport.internal.option.ApplicationSettings;
+import io.gossip.transport.internal.option.IgnoredSettings;
+import io.gossip.transport.internal.vertx.UnsharedAddress;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a member may listen at an address. Beyond the loopback, it needs a secret or {@code plain=send}, and its
+ * options must not be weaker than the settings of its process, which are the operator's.
+ *
+ * <p>Gossip, the clustered event bus and the direct-message server each ask before they bind. The peer port shares the host
+ * of gossip. No other machine can reach a simulated member, so it needs nothing.
+ *
+ * <p><b>Threads:</b> thread-safe.
+ */
+public final class SecretRule {
+    private static final String SECRET_FILE = "secret-file";
+    private static final String PLAIN = "plain";
+    private static final String COMMANDS =
+            "Run '(umask 077; gossip secret new > secrets)' once, copy the file to every member, and run"
+                    + " 'export GOSSIP_SECRET_FILE=secrets' there, or set secret-file. In Java, start from the options of ofProcess()";
+
+    private final Vertx vertx;
+    private final OptionTable table;
+
+    /**
+     * A server of the member that other machines can reach.
+     *
+     * @param where names it, as the beginning of an error
+     * @param settings what the process had set when the server started
+     */
+    private record Exposure(String where, List<RawSetting> settings) {}
+
+    /** The first such server; null while there is none. Further ones need no check. */
+    private volatile @Nullable Exposure exposure;
+
+    /** Creates the rule for one run of a member, whose options have the given table. */
+    SecretRule(Vertx vertx, OptionTable table) {
+        this.vertx = vertx;
+        this.table = table;
+    }
+
+    /** {@return the error if the options neither have a secret nor ask for an open cluster} {@code where} says which server would be open. */
+    public static Optional<String> missingSecret(GossipNodeOptions options, String where) {
+        return options.getSecretFile() != null || options.getPlain() == PlainDatagrams.SEND
+                ? Optional.empty()
+                : Optional.of(where + " without a secret, so anyone could join. " + COMMANDS
+                        + ". For an open cluster, as Rust members need, or to join one that runs, set plain=send"
+                        + " (GOSSIP_PLAIN=send)");
+    }
+
+    /**
+     * Checks a server that is about to listen.
+     *
+     * @param server its name, as the subject of a sentence
+     * @param host its host, which is resolved as Vert.x does for a server
+     * @return fails with {@link IllegalArgumentException} if the server must not listen
+     */
+    Future<Void> admit(GossipNodeOptions options, String server, String host) {
+        if (exposure != null) {
+            return Future.succeededFuture();
+        }
+        String where = server + " would listen beyond the loopback, at " + ErrorTextSanitizer.oneLine(host) + ",";
+        return isExposed(host)
+                .compose(isExposed -> !isExposed
+                        ? Future.succeededFuture()
+                        : readSettings(options, where).map(settings -> {
+                            Exposure wanted = new Exposure(where, settings);
+                            requireStrictEnough(wanted, options.getPlain());
+                            missingSecret(options, where).ifPresent(error -> {
+                                throw new IllegalArgumentException(error);
+                            });
+                            exposure = wanted;
+                            return null;
+                        }));
+    }
+
+    /** {@return whether other machines can reach a server that listens at a host} */
+    Future<Boolean> isExposed(String host) {
+        return Environment.of(vertx).isSimulated()
+                ? Future.succeededFuture(false)
+                : UnsharedAddress.resolve(vertx, host).map(ip -> !ip.isLoopbackAddress());
+    }
+
+    /**
+     * Checks new options of a running member. Only {@code plain} can open it, and that does not change in options without a secret.
+     * Does not block, so that changes apply in the order of their calls.
+     *
+     * @throws IllegalArgumentException if the options are weaker than the settings that the process had at the start
+     */
+    public void admitChange(GossipNodeOptions wanted) {
+        Exposure running = exposure;
+        if (running != null && wanted.getSecretFile() != null) {
+            requireStrictEnough(running, wanted.getPlain());
+        }
+    }
+
+    /** {@return the process's {@code secret-file} and {@code plain}} Fails unless the options use that file. */
+    private Future<List<RawSetting>> readSettings(GossipNodeOptions options, String where) {
+        ProcessSettings process = Environment.of(vertx).settings();
+        if (!IgnoredSettings.mayExist(process)) {
+            return Future.succeededFuture(List.of());
+        }
+        return Workers.IO.call(vertx, () -> {
+            List<RawSetting> settings = ApplicationSettings.of(process).protections(Set.of(SECRET_FILE, PLAIN));
+            RawSetting secret = find(settings, SECRET_FILE);
+            if (secret != null && !secret.namesFile(options.getSecretFile())) {
+                throw overridden(where, "do not use the secret of", secret);
+            }
+            return settings;
+        });
+    }
+
+    private void requireStrictEnough(Exposure server, PlainDatagrams wanted) {
+        RawSetting plain = find(server.settings(), PLAIN);
+        RawSetting source = plain != null ? plain : find(server.settings(), SECRET_FILE);
+        if (source != null
+                && isWeaker(wanted, new GossipNodeOptions(RawSetting.jsonOf(server.settings(), table)).getPlain())) {
+            throw overridden(server.where(), "set plain=" + wanted.word() + ", and so weaken", source);
+        }
+    }
+
+    private static IllegalArgumentException overridden(String where, String how, RawSetting setting) {
+        return new IllegalArgumentException(where + " with options from code or JSON that " + how + " "
+                + setting.origin().name(setting.key()) + ". Start from GossipNodeOptions.ofProcess() or"
+                + " GossipOptions.ofProcess(), and override neither secret-file nor plain, or restart the process with"
+                + " other settings");
+    }
+
+    private static @Nullable RawSetting find(List<RawSetting> settings, String key) {
+        return settings.stream()
+                .filter(setting -> setting.key().name().equals(key))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The policies are declared from the strictest to the weakest. */
+    private static boolean isWeaker(PlainDatagrams one, PlainDatagrams other) {
+        return one.compareTo(other) > 0;
+    }
+}
