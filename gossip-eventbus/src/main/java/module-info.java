@@ -12,6 +12,8 @@ module io.gossip.eventbus {
 
     exports io.gossip.eventbus.internal.discovery to
             io.gossip.web;
+    exports io.gossip.eventbus.internal.index to
+            io.gossip.web;
     exports io.gossip.eventbus.internal.inprocess to
             io.gossip.messaging,
             io.gossip.web;
@@ -20,6 +22,10 @@ module io.gossip.eventbus {
     exports io.gossip.eventbus.internal.lifecycle to
             io.gossip.messaging,
             io.gossip.web;
+    exports io.gossip.eventbus.internal.picture to
+            io.gossip.web;
+    exports io.gossip.eventbus.internal.service to
+            io.gossip.messaging;
     exports io.gossip.eventbus.internal.snapshot to
             io.gossip.web;
     exports io.gossip.eventbus.internal.vertx to

@@ -11,11 +11,9 @@ import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeSnapshot;
-import io.gossip.eventbus.internal.discovery.OfferKey;
-import io.gossip.eventbus.internal.discovery.OfferStamp;
-import io.gossip.eventbus.internal.discovery.StatesKey;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
+import io.gossip.eventbus.internal.snapshot.OfferStamp;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -32,10 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> immutable.
  */
 public final class MemberPicture {
-    static {
-        OfferStamp.install(MemberPicture::offerStamp);
-    }
-
     private final NodeIdentity identity;
     private final MemberState state;
     private final Pause pause;
@@ -160,8 +154,8 @@ public final class MemberPicture {
     }
 
     private static boolean concernsOffers(String key) {
-        return key.startsWith(OfferKey.PREFIX)
-                || key.equals(StatesKey.KEY)
+        return key.startsWith(ReservedKeys.OFFERS)
+                || key.equals(ReservedKeys.OFFER_STATES)
                 || key.equals(ServiceInfo.KEY)
                 || key.equals(Zones.KEY);
     }

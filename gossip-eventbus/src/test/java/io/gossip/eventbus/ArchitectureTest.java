@@ -11,45 +11,67 @@ import static io.gossip.testkit.ArchitectureChecks.use;
 import static io.gossip.testkit.ArchitectureChecks.useVertxInternalsOrReflection;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import io.gossip.testkit.ConstantPool;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the dependencies between the module's packages. Every package may use the API in the root package, which in turn assembles the
- * internal ones.
+ * Checks the module's layers. The root package holds the whole API, from its values to the verticle that assembles everything, so its
+ * classes are placed one by one.
  */
 @Tag("slow")
 class ArchitectureTest {
     private static final String ROOT = "io.gossip.eventbus";
-    private static final String RESOLVER = ROOT + ".resolver";
     private static final String INTERNAL = ROOT + ".internal.";
 
-    /** The internal packages. Each may use only those before it. */
-    private static final List<String> LAYERS = Stream.of(
-                    "vertx",
-                    "json",
-                    "snapshot",
-                    "inprocess",
-                    "publication",
-                    "lifecycle",
-                    "discovery",
-                    "metrics",
-                    "service",
-                    "view",
-                    "client")
-            .map(name -> INTERNAL + name)
-            .toList();
+    /** The layers from the bottom up, by names that are relative to the root package. Each may use only those before it. */
+    private static final List<Set<String>> LAYERS = List.of(
+            Set.of("internal.vertx"),
+            Set.of("internal.snapshot"),
+            Set.of(
+                    "BusPicture",
+                    "HttpAddress",
+                    "KeyEvent",
+                    "OfferOptions",
+                    "Readiness",
+                    "Registration",
+                    "WriteCondition"),
+            Set.of("internal.json"),
+            Set.of("ClusterPublication", "KeysPublication", "MembersPublication"),
+            Set.of("ServiceInfo", "ServiceOffer", "ServiceProvider", "Offer"),
+            Set.of("KeyList", "MemberList", "MemberSummary", "NodeStatus", "WriteReply"),
+            Set.of("MemberPicture"),
+            Set.of("internal.index"),
+            Set.of("ClusterPicture", "internal.picture"),
+            Set.of("GossipCodecs", "GossipService"),
+            Set.of("internal.inprocess"),
+            Set.of("ClusterView", "GossipOptions"),
+            Set.of("internal.publication"),
+            Set.of("internal.lifecycle"),
+            Set.of("internal.discovery"),
+            Set.of("internal.metrics"),
+            Set.of("internal.service"),
+            Set.of("internal.view"),
+            Set.of("internal.client"),
+            Set.of("GossipVerticle", "ServiceRegistry"),
+            Set.of("resolver"));
 
     private static final JavaClasses CLASSES = productionClasses();
 
     @Test
-    void everyPackageIsApiOrAKnownLayer() {
-        assertThat(packagesOf(CLASSES))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of(ROOT, RESOLVER), LAYERS.stream())
-                        .toList());
+    void everyPackageAndApiClassHasOneLayer() {
+        assertThat(LAYERS.stream().flatMap(Set::stream))
+                .containsExactlyInAnyOrderElementsOf(
+                        types().map(ArchitectureTest::placeOf).collect(Collectors.toSet()));
     }
 
     /** These pass the versions on, except for the watcher, whose handler can outlive the engine. */
@@ -65,23 +87,24 @@ class ArchitectureTest {
     }
 
     @Test
-    void eachLayerIsUsedOnlyByLaterLayersAndTheRootPackage() {
-        for (int i = 0; i < LAYERS.size(); i++) {
-            String[] allowed =
-                    Stream.concat(Stream.of(ROOT), LAYERS.stream().skip(i + 1L)).toArray(String[]::new);
-            classes()
-                    .that(use(LAYERS.get(i)))
-                    .and()
-                    .resideOutsideOfPackage(LAYERS.get(i))
-                    .should()
-                    .resideInAnyPackage(allowed)
-                    .check(CLASSES);
-        }
+    void nothingUsesAHigherLayerExceptAnApiInterfaceThatCreatesItsImplementation() {
+        assertThat(types().flatMap(user -> usedBy(user)
+                        .filter(used -> layerOf(used) > layerOf(user) && !isImplementation(used, user))
+                        .map(used -> user.getName() + " uses " + used.getName())))
+                .isEmpty();
     }
 
+    /** Such a call would reach a higher layer through the interface. */
     @Test
-    void noOtherPackageUsesTheResolver() {
-        classes().that(use(RESOLVER)).should().resideInAPackage(RESOLVER).check(CLASSES);
+    void nothingBelowAnImplementationCallsTheFactoryOfItsInterface() {
+        assertThat(types().flatMap(type -> type.getMethodCallsFromSelf().stream())
+                        .filter(call -> isStatic(call)
+                                && CLASSES.contain(call.getTargetOwner().getName()))
+                        .filter(call -> usedBy(call.getTargetOwner())
+                                .filter(used -> isImplementation(used, call.getTargetOwner()))
+                                .anyMatch(used -> layerOf(used) > layerOf(call.getOriginOwner())))
+                        .map(JavaMethodCall::getDescription))
+                .isEmpty();
     }
 
     @Test
@@ -106,5 +129,42 @@ class ArchitectureTest {
     void onlyTheMetersAndTheRootPackageUseMicrometer() {
         assertThat(packagesOf(CLASSES.that(use("io.micrometer.."))))
                 .containsExactlyInAnyOrder(ROOT, INTERNAL + "metrics");
+    }
+
+    private static Stream<JavaClass> types() {
+        return CLASSES.stream().filter(type -> !type.getName().endsWith("-info"));
+    }
+
+    /** Includes the owners of inlined constants. */
+    private static Stream<JavaClass> usedBy(JavaClass user) {
+        return ConstantPool.classesOf(user.getName())
+                .distinct()
+                .filter(CLASSES::contain)
+                .map(CLASSES::get);
+    }
+
+    private static boolean isImplementation(JavaClass type, JavaClass api) {
+        return api.getPackageName().equals(ROOT) && type.getRawInterfaces().contains(api);
+    }
+
+    private static boolean isStatic(JavaMethodCall call) {
+        return call.getTarget()
+                .resolveMember()
+                .filter(method -> method.getModifiers().contains(JavaModifier.STATIC))
+                .isPresent();
+    }
+
+    /** Returns the top-level class for a class of the root package, and otherwise its package. */
+    private static String placeOf(JavaClass type) {
+        String name = type.getPackageName().equals(ROOT) ? type.getName() : type.getPackageName();
+        return name.substring(ROOT.length() + 1).replaceFirst("\\$.*", "");
+    }
+
+    private static int layerOf(JavaClass type) {
+        String place = placeOf(type);
+        return IntStream.range(0, LAYERS.size())
+                .filter(layer -> LAYERS.get(layer).contains(place))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(place + " has no layer"));
     }
 }

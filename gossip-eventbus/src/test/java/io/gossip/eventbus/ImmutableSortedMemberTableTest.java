@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.internal.snapshot.ImmutableSortedMemberTable;
+import io.gossip.eventbus.internal.index.ImmutableSortedMemberTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

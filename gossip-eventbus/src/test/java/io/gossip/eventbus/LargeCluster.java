@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
-import io.gossip.eventbus.internal.discovery.OfferKey;
+import io.gossip.eventbus.internal.index.OfferKey;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -3,8 +3,9 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
-import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.index.ProviderIndex;
+import io.gossip.eventbus.internal.index.Selection;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.testkit.Allocation;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,15 +54,15 @@ class LookupCostTest {
             backlog.add(picture);
         }
 
-        ProviderIndex first = ProviderIndex.of(backlog.get(0));
+        ProviderIndex first = PictureInternals.index(backlog.get(0));
 
         assertThat(backlog)
-                .allSatisfy(later -> assertThat(ProviderIndex.of(later)).isSameAs(first));
+                .allSatisfy(later -> assertThat(PictureInternals.index(later)).isSameAs(first));
     }
 
     @Test
     void aFilteredLookupDoesNotFilterAgain() {
-        ProviderIndex index = ProviderIndex.of(SMALL);
+        ProviderIndex index = PictureInternals.index(SMALL);
         Selection selection = Selection.ALL.where("version", "v0");
 
         long unfiltered = Allocation.perStep(

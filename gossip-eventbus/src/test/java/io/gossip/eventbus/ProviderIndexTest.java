@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Pause;
 import io.gossip.eventbus.OfferModel.Row;
-import io.gossip.eventbus.internal.discovery.OfferKey;
-import io.gossip.eventbus.internal.discovery.Provider;
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
-import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.index.OfferKey;
+import io.gossip.eventbus.internal.index.Provider;
+import io.gossip.eventbus.internal.index.ProviderIndex;
+import io.gossip.eventbus.internal.index.Selection;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.testkit.RandomSeed;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ class ProviderIndexTest {
     }
 
     private static int compareLookups(ClusterPicture picture, String key) {
-        ProviderIndex index = ProviderIndex.of(picture);
+        ProviderIndex index = PictureInternals.index(picture);
         Map<String, List<ServiceProvider>> services = new TreeMap<>();
         List<String> names = new ArrayList<>();
         int size = 0;
@@ -109,8 +110,8 @@ class ProviderIndexTest {
     }
 
     private static void compareChanges(ClusterPicture from, ClusterPicture to) {
-        ProviderIndex before = ProviderIndex.of(from);
-        ProviderIndex after = ProviderIndex.of(to);
+        ProviderIndex before = PictureInternals.index(from);
+        ProviderIndex after = PictureInternals.index(to);
         List<String> changed = after.changedSince(before);
         for (String name : RandomOffers.NAMES) {
             if (!shown(before, name).equals(shown(after, name))
@@ -139,14 +140,14 @@ class ProviderIndexTest {
 
         ClusterPicture after = offering(before, "changed", 2);
 
-        assertThat(ProviderIndex.of(after).changedSince(ProviderIndex.of(before)))
+        assertThat(PictureInternals.index(after).changedSince(PictureInternals.index(before)))
                 .containsExactly("changed");
         assertThat(after.providers("kept")).hasSize(1).isSameAs(kept);
     }
 
     @Test
     void filteredResultsAreReusedButCallersCannotFillTheCache() {
-        ProviderIndex index = ProviderIndex.of(offering(Samples.alone(0), "a", 1));
+        ProviderIndex index = PictureInternals.index(offering(Samples.alone(0), "a", 1));
         List<ServiceProvider> first = index.listed("a", Selection.ALL.where("version", "v1"));
         assertThat(index.listed("a", Selection.ALL.where("version", "v1")))
                 .hasSize(1)

@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.inprocess.SnapshotRefresh;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.eventbus.internal.snapshot.EntryChunk;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.testkit.RandomSeed;
@@ -77,7 +77,7 @@ class PublicationInvariantTest {
             List<ClusterPicture> both = cluster.onEngine(
                     "a",
                     (latest, access) ->
-                            List.of(SnapshotRefresh.of(latest, access), latest.refreshed(access.snapshot())));
+                            List.of(PictureInternals.refreshed(latest, access), latest.refreshed(access.snapshot())));
             ClusterPicture first = Waiting.result(cluster.service("a").snapshot());
             ClusterPicture second = Waiting.result(cluster.service("a").snapshot());
 

@@ -3,7 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.discovery.OfferKey;
+import io.gossip.eventbus.internal.index.OfferKey;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.Reconfiguration;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.messaging;
 
-import io.gossip.eventbus.internal.inprocess.MessagingAdvertiser;
+import io.gossip.eventbus.internal.service.MessagingAdvertiser;
 import io.gossip.messaging.internal.peers.MessagingAdvertisement;
 import io.gossip.messaging.internal.vertx.Contexts;
 import io.gossip.transport.internal.vertx.PerVertx;

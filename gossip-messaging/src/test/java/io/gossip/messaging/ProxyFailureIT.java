@@ -4,7 +4,7 @@ package io.gossip.messaging;
 import static io.gossip.messaging.MessagingCluster.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.inprocess.MessagingAdvertiser;
+import io.gossip.eventbus.internal.service.MessagingAdvertiser;
 import io.gossip.messaging.frame.PeerId;
 import io.gossip.messaging.internal.frame.Frame;
 import io.gossip.messaging.internal.frame.FrameCodec;

@@ -4,7 +4,7 @@ package io.gossip.cli.config;
 import io.gossip.config.internal.text.QuoteStripper;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.internal.discovery.OfferKey;
+import io.gossip.eventbus.internal.index.OfferKey;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

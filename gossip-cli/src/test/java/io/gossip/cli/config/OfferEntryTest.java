@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.config.internal.source.ConfigException;
-import io.gossip.eventbus.internal.discovery.OfferKey;
+import io.gossip.eventbus.internal.index.OfferKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cli.config.ConfigSources;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ServiceRegistry;
-import io.gossip.eventbus.internal.discovery.OfferKey;
+import io.gossip.eventbus.internal.index.OfferKey;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.web.GossipServer;

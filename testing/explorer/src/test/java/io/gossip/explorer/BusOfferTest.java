@@ -17,7 +17,7 @@ import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.Offer;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.internal.discovery.PendingResponse;
-import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.index.Selection;
 import io.gossip.explorer.OfferCluster.Kind;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;

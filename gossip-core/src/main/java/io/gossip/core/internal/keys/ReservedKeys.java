@@ -89,6 +89,12 @@ public final class ReservedKeys {
     /** The prefix of a member's state for each cluster singleton that it has deployed. The name of the singleton follows. */
     public static final String SINGLETONS = PREFIX + "singleton/";
 
+    /** The prefix of a member's listed offers. The name of the service and its port follow. */
+    public static final String OFFERS = PREFIX + "service/";
+
+    /** The states of a member's unlisted offers. */
+    public static final String OFFER_STATES = PREFIX + "offer/states";
+
     /** The prefix of the map entries, including web sessions, that a member of 0.9.0 publishes while a peer port is blocked. */
     public static final String MAPS = PREFIX + "map/";
 

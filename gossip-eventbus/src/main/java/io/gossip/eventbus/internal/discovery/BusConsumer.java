@@ -2,6 +2,7 @@
 package io.gossip.eventbus.internal.discovery;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
+import io.gossip.eventbus.internal.index.OfferKey;
 import io.gossip.eventbus.internal.vertx.MessageConsumers;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.Context;

@@ -8,8 +8,12 @@ import io.gossip.core.internal.table.MemberTable;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.ServiceInfo;
+import io.gossip.eventbus.internal.index.Provider;
+import io.gossip.eventbus.internal.index.ProviderIndex;
+import io.gossip.eventbus.internal.index.Selection;
 import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Future;
@@ -75,7 +79,7 @@ public final class Discovery {
 
     public ProviderIndex index() {
         State now = state;
-        return now == null ? ProviderIndex.EMPTY : ProviderIndex.of(now.picture());
+        return now == null ? ProviderIndex.EMPTY : PictureInternals.index(now.picture());
     }
 
     /**
@@ -87,7 +91,7 @@ public final class Discovery {
         if (now == null) {
             return List.of();
         }
-        return ProviderIndex.of(now.picture()).unresponsive(name, selection, member -> {
+        return PictureInternals.index(now.picture()).unresponsive(name, selection, member -> {
             Long since = now.silentSinceNanos().get(member);
             return since != null && environment.nanoTime() - since < SILENCE_NANOS;
         });

@@ -3,6 +3,8 @@ package io.gossip.eventbus.internal.discovery;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.table.Member;
+import io.gossip.eventbus.internal.index.OfferKey;
+import io.gossip.eventbus.internal.index.OfferStatus;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.vertx.core.Future;

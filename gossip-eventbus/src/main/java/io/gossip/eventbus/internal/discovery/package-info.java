@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Service discovery: the index of providers, and the offers of the local member. */
+/** Service discovery: the offers of the local member, and its latest index of providers. */
 @NullMarked
 package io.gossip.eventbus.internal.discovery;
 

@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.inprocess;
 
-import io.gossip.eventbus.ClusterPicture;
 import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Vertx;
-import java.util.Objects;
-import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Names one series of sequence numbers, for entity tags and event ids. It is the node's generation, except for a verticle that is deployed again on
@@ -17,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class Epoch {
     /** Far above the difference between two generations, whether they are times or counts. */
     private static final long STEP = 1L << 48;
-
-    private static volatile @Nullable ToLongFunction<ClusterPicture> accessor;
 
     private long generation;
     private long deployments;
@@ -37,15 +31,5 @@ public final class Epoch {
             deployments = 0;
         }
         return generation + STEP * deployments++;
-    }
-
-    /** Registers the way to a snapshot's epoch, which is not API. Only {@link ClusterPicture} calls this method. */
-    public static void install(ToLongFunction<ClusterPicture> value) {
-        accessor = value;
-    }
-
-    /** {@return the unsigned epoch of a snapshot's sequence number} */
-    public static long of(ClusterPicture picture) {
-        return Objects.requireNonNull(accessor).applyAsLong(picture);
     }
 }

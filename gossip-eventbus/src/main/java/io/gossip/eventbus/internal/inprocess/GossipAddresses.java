@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.inprocess;
 
-import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 
 /**
- * The local event bus addresses of one {@link GossipVerticle}.
+ * The local event bus addresses of one {@code GossipVerticle}.
  *
  * @param prefix the common prefix of the addresses, which must be unique among the verticles of a Vert.x instance
  */

@@ -3,55 +3,38 @@ package io.gossip.eventbus.internal.json;
 
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.MemberVitals;
-import io.gossip.eventbus.NodeStatus;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.Readiness;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a node's status as JSON. */
+/** Writes the parts of a node's status as JSON. */
 public final class NodeStatusJsonWriter {
     private NodeStatusJsonWriter() {}
 
-    public static JsonObject write(NodeStatus status) {
-        EngineStats stats = status.stats();
-
-        return header(status)
-                .put("protocol_version", JsonFieldCodec.enumName(status.protocolVersion()))
-                .put(
-                        "transport",
-                        health(status.transport().state(), status.transport().lastError()))
-                .put("store", health(status.store().state(), status.store().lastError()))
-                .put("members", write(stats.members()))
-                .put("readiness", write(status.readiness()))
-                .put("rounds", stats.rounds())
-                .put("answered", stats.answered())
-                .put("superseded", stats.superseded())
-                .put("vitals", vitals(status));
-    }
-
     /** Writes the fields that identify the node and the sequence number. */
-    public static JsonObject header(NodeStatus status) {
+    public static JsonObject header(long sequence, String clusterId, NodeIdentity self) {
         return new JsonObject()
-                .put("sequence", JsonFieldCodec.unsigned(status.sequence()))
-                .put("cluster_id", status.clusterId())
-                .put("self", JsonFieldCodec.identity(status.self()));
+                .put("sequence", JsonFieldCodec.unsigned(sequence))
+                .put("cluster_id", clusterId)
+                .put("self", JsonFieldCodec.identity(self));
     }
 
-    public static JsonArray vitals(NodeStatus status) {
-        return new JsonArray(
-                status.vitals().stream().map(NodeStatusJsonWriter::write).toList());
+    public static JsonArray vitals(List<MemberVitals> vitals) {
+        return new JsonArray(vitals.stream().map(NodeStatusJsonWriter::write).toList());
     }
 
     public static JsonObject health(Enum<?> state, Optional<String> lastError) {
         return new JsonObject().put("state", JsonFieldCodec.enumName(state)).put("last_error", lastError.orElse(null));
     }
 
-    private static JsonObject write(EngineStats.Members members) {
+    public static JsonObject write(EngineStats.Members members) {
         return new JsonObject()
                 .put("live", members.live())
                 .put("dead", members.dead())

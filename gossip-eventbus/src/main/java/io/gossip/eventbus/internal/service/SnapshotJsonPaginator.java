@@ -8,7 +8,7 @@ import io.gossip.eventbus.MemberList;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.MemberSummary;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
-import io.gossip.eventbus.internal.json.SnapshotJsonWriter;
+import io.gossip.eventbus.internal.picture.SnapshotJsonWriter;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -5,9 +5,9 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.Registration;
 import io.gossip.eventbus.ServiceProvider;
-import io.gossip.eventbus.internal.discovery.Listing;
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
-import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.index.Listing;
+import io.gossip.eventbus.internal.index.Selection;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.time.Duration;
@@ -64,7 +64,7 @@ public final class ServiceProviderWatcher {
     }
 
     private void check(ClusterPicture picture) {
-        List<Listing> current = ProviderIndex.of(picture).listings(type, selection).stream()
+        List<Listing> current = PictureInternals.index(picture).listings(type, selection).stream()
                 .map(listing -> listing.withBusy(false)) // like a pause, it changes no provider
                 .toList();
         if (open && !current.equals(lastReported)) {

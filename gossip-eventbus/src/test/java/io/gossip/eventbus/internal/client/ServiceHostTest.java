@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.client;
 
-import static io.gossip.eventbus.internal.discovery.Selection.ALL;
+import static io.gossip.eventbus.internal.index.Selection.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.index.Selection;
 import io.vertx.core.http.HttpClientOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -42,7 +42,8 @@ public final class FailureDetectorStatusResource {
     }
 
     private static Buffer render(NodeStatus status) {
-        return Buffer.buffer(Utf8JsonWriter.bytes(
-                NodeStatusJsonWriter.header(status).put("members", NodeStatusJsonWriter.vitals(status))));
+        return Buffer.buffer(
+                Utf8JsonWriter.bytes(NodeStatusJsonWriter.header(status.sequence(), status.clusterId(), status.self())
+                        .put("members", NodeStatusJsonWriter.vitals(status.vitals()))));
     }
 }

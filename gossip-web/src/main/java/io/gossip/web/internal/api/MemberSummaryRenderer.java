@@ -8,10 +8,9 @@ import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
-import io.gossip.eventbus.internal.discovery.OfferStamp;
-import io.gossip.eventbus.internal.discovery.OfferStatus;
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.index.OfferStatus;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import io.gossip.web.internal.diagnosis.Facts.Offer;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
@@ -64,7 +63,7 @@ final class MemberSummaryRenderer {
             return filter.state().map(member.state()::equals).orElse(true)
                     && filter.nodeId().map(member.identity().nodeId()::equals).orElse(true)
                     && filter.service()
-                            .map(name -> OfferStamp.namesOf(member).contains(name))
+                            .map(name -> PictureInternals.offerNames(member).contains(name))
                             .orElse(true);
         };
     }
@@ -108,7 +107,7 @@ final class MemberSummaryRenderer {
     }
 
     private static JsonObject json(MemberPicture member) {
-        JsonObject json = member.summary().toJson().put("offers", new JsonArray(OfferStamp.namesOf(member)));
+        JsonObject json = member.summary().toJson().put("offers", new JsonArray(PictureInternals.offerNames(member)));
         member.since().ifPresent(since -> json.put("since_ms", since.toEpochMilli()));
         member.zone().ifPresent(zone -> json.put("zone", zone));
 
@@ -125,7 +124,7 @@ final class MemberSummaryRenderer {
 
     /** {@return the same values for the rules of the diagnosis, with the offers of each member} */
     static List<ListedMember> listed(ClusterPicture picture) {
-        Map<NodeIdentity, List<Offer>> offers = ProviderIndex.of(picture).offers().stream()
+        Map<NodeIdentity, List<Offer>> offers = PictureInternals.index(picture).offers().stream()
                 .collect(
                         Collectors.groupingBy(OfferStatus::member, Collectors.mapping(Offer::of, Collectors.toList())));
         return picture.members().stream()

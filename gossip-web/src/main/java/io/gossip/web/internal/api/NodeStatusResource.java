@@ -58,7 +58,7 @@ public final class NodeStatusResource {
         EngineStats stats = status.stats();
         TransportHealth transport = status.transport();
         StoreHealth store = status.store();
-        return NodeStatusJsonWriter.header(status)
+        return NodeStatusJsonWriter.header(status.sequence(), status.clusterId(), status.self())
                 .put("time_ms", wallClockMillis.getAsLong())
                 .put("protocol_version", JsonFieldCodec.enumName(status.protocolVersion()))
                 .put(

@@ -3,7 +3,7 @@ package io.gossip.web.internal.cluster;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.internal.discovery.Discovery;
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.index.ProviderIndex;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.EntityTagCondition;
 import io.gossip.web.internal.rendering.FailureResponder;

@@ -9,8 +9,9 @@ import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.ServiceInfo;
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.index.ProviderIndex;
 import io.gossip.eventbus.internal.inprocess.Subscribers;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,7 +63,7 @@ final class InterestTable<T> {
         } else if (interest instanceof Interest.Offers offers) {
             ofOffers.polls.add(offers.service().orElse(ALL), poll);
         } else if (interest instanceof Interest.Providers providers) {
-            ofProviders.advance(ProviderIndex.of(view));
+            ofProviders.advance(PictureInternals.index(view));
             ofProviders.polls.add(providers.service(), poll);
         } else {
             (interest instanceof Interest.Members ? ofMembers : ofAnything).add(poll);
@@ -91,7 +92,7 @@ final class InterestTable<T> {
     /** Continues from a snapshot that no publication has led to. The caller checks all polls. */
     void skipTo(ClusterPicture view) {
         if (!ofProviders.polls.isEmpty()) {
-            ofProviders.advance(ProviderIndex.of(view));
+            ofProviders.advance(PictureInternals.index(view));
         }
     }
 

@@ -3,7 +3,7 @@ package io.gossip.web.internal.cluster;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.index.ProviderIndex;
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.gossip.web.internal.routing.CallerContext;

@@ -2,7 +2,7 @@
 package io.gossip.web.internal.rendering;
 
 import io.gossip.eventbus.ClusterPicture;
-import io.gossip.eventbus.internal.inprocess.Epoch;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,11 +17,11 @@ public record EntityTag(String text) {
     private static final Pattern ENTRY = Pattern.compile("\"([0-9]+)\\.([1-9][0-9]*)\"");
 
     /**
-     * Returns the weak tag of a representation that covers more than one entry. It consists of the {@link Epoch},
+     * Returns the weak tag of a representation that covers more than one entry. It consists of the epoch,
      * the snapshot's sequence number and the name of the representation, so heartbeats do not change it.
      */
     public static EntityTag of(ClusterPicture picture, String representation) {
-        return new EntityTag(WEAK + "\"" + Long.toUnsignedString(Epoch.of(picture)) + "-"
+        return new EntityTag(WEAK + "\"" + Long.toUnsignedString(PictureInternals.epoch(picture)) + "-"
                 + Long.toUnsignedString(picture.sequence()) + "-" + representation + "\"");
     }
 

@@ -3,7 +3,7 @@ package io.gossip.web.internal.sse;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
-import io.gossip.eventbus.internal.inprocess.Epoch;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.cluster.LocalNodeViewListener;
@@ -102,7 +102,7 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
 
     @Override
     public void onSnapshot(ClusterPicture picture) {
-        log.restart(Epoch.of(picture), picture.sequence());
+        log.restart(PictureInternals.epoch(picture), picture.sequence());
         streams.forEach(stream -> stream.reset("events may have been missed"));
         writeAll();
     }

@@ -4,8 +4,9 @@ package io.gossip.web.internal.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.ClusterPicture;
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
-import io.gossip.eventbus.internal.discovery.Selection;
+import io.gossip.eventbus.internal.index.ProviderIndex;
+import io.gossip.eventbus.internal.index.Selection;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.testkit.RandomSeed;
 import io.gossip.web.RandomCluster;
 import io.gossip.web.internal.rendering.DataDigest;
@@ -39,8 +40,8 @@ class IndexQueryTest {
         ClusterPicture picture = RandomCluster.first();
         for (int step = 0; step < 300; step++) {
             picture = picture.after(RandomCluster.after(picture, random));
-            ProviderIndex index = ProviderIndex.of(picture);
-            ProviderIndex fresh = ProviderIndex.of(ClusterPicture.fromJson(picture.toJson()));
+            ProviderIndex index = PictureInternals.index(picture);
+            ProviderIndex fresh = PictureInternals.index(ClusterPicture.fromJson(picture.toJson()));
             for (IndexQuery query : queries) {
                 String expected = Json.encode(naive(query, fresh));
                 RenderedJsonDocument document = query.render(index);

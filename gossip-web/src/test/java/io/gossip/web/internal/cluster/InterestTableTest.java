@@ -9,8 +9,9 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.ServiceInfo;
-import io.gossip.eventbus.internal.discovery.OfferKey;
-import io.gossip.eventbus.internal.discovery.ProviderIndex;
+import io.gossip.eventbus.internal.index.OfferKey;
+import io.gossip.eventbus.internal.index.ProviderIndex;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.testkit.RandomSeed;
 import io.gossip.web.FakeNode;
 import io.gossip.web.RandomCluster;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class InterestTableTest {
     private ClusterPicture own = RandomCluster.first();
     private ClusterPicture view = own;
-    private final InterestTable<Interest> table = new InterestTable<>(() -> ProviderIndex.of(own));
+    private final InterestTable<Interest> table = new InterestTable<>(() -> PictureInternals.index(own));
 
     private static List<Interest> interests() {
         List<Interest> all = new ArrayList<>(List.of(new Interest.Members(), new Interest.Offers(Optional.empty())));
@@ -76,7 +77,7 @@ class InterestTableTest {
                 }
             }
             if (backlog.isEmpty()) {
-                held.forEach((interest, data) -> assertThat(read(interest, ProviderIndex.of(own)))
+                held.forEach((interest, data) -> assertThat(read(interest, PictureInternals.index(own)))
                         .as("%s", interest)
                         .isEqualTo(data));
             }

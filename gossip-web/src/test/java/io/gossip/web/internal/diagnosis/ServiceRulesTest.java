@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.internal.discovery.OfferState;
+import io.gossip.eventbus.internal.index.OfferState;
 import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import io.gossip.web.internal.diagnosis.Facts.Offer;
 import java.util.List;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.inprocess;
+package io.gossip.eventbus.internal.service;
 
 import io.gossip.eventbus.GossipService;
 import io.vertx.core.Future;

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.discovery;
+package io.gossip.eventbus.internal.index;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.ownership.Rendezvous;
-import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.internal.snapshot.ImmutableNameTree;
+import io.gossip.eventbus.internal.snapshot.OfferStamp;
 import io.gossip.eventbus.internal.snapshot.PredicateBinarySearch;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,10 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class ProviderIndex {
     private static final int MAX_DERIVED = 16;
 
-    static final ProviderIndex EMPTY =
+    public static final ProviderIndex EMPTY =
             new ProviderIndex(List.of(), new ImmutableNameTree<>(), 0, true, new Version(new Object(), List.of()));
-
-    private static volatile @Nullable Function<ClusterPicture, ProviderIndex> accessor;
 
     /** What indexes with equal offers share: their identity, and the names that differ from those of the index that was updated. */
     private static final class Version {
@@ -81,21 +78,25 @@ public final class ProviderIndex {
     }
 
     /** {@return the index of an earlier or later snapshot} */
-    ProviderIndex updatedTo(ClusterPicture picture, Predicate<MemberPicture> hasRequiredKeys) {
-        List<MemberOffers> next = new ArrayList<>(picture.members().size());
+    ProviderIndex updatedTo(
+            ImmutableSortedMemberTable table,
+            Function<MemberPicture, OfferStamp> stampOf,
+            Predicate<MemberPicture> hasRequiredKeys) {
+        List<MemberOffers> next = new ArrayList<>(table.size());
         int at = 0;
         int live = 0;
         int providers = 0;
-        for (MemberPicture member : picture.members()) {
+        for (MemberPicture member : table) {
             while (at < members.size() && order(members.get(at).identity, member.identity()) < 0) {
                 at++;
             }
             MemberOffers known = at < members.size() && members.get(at).identity.equals(member.identity())
                     ? members.get(at++)
                     : null;
-            boolean isReplaced = isReplaced(picture, member);
-            if (known == null || !known.isCurrent(member, isReplaced)) {
-                known = new MemberOffers(member, hasRequiredKeys.test(member), isReplaced, known);
+            boolean isReplaced = isReplaced(table, member);
+            OfferStamp stamp = stampOf.apply(member);
+            if (known == null || !known.isCurrent(stamp, isReplaced)) {
+                known = new MemberOffers(member, stamp, hasRequiredKeys.test(member), isReplaced, known);
             }
             next.add(known);
             live += member.isLive() ? 1 : 0;
@@ -119,9 +120,9 @@ public final class ProviderIndex {
         return left.equals(right) ? 0 : left.compareTo(right);
     }
 
-    private static boolean isReplaced(ClusterPicture picture, MemberPicture member) {
+    private static boolean isReplaced(ImmutableSortedMemberTable table, MemberPicture member) {
         return !member.isLive()
-                && picture.member(member.identity().nodeId())
+                && table.findByNodeId(member.identity().nodeId())
                         .filter(latest -> !latest.identity().equals(member.identity()))
                         .isPresent();
     }
@@ -158,13 +159,13 @@ public final class ProviderIndex {
         return changes;
     }
 
-    /** Registers the accessor for a snapshot's index, which is not API. Only {@link ClusterPicture} calls this method. */
-    public static void install(Function<ClusterPicture, ProviderIndex> value) {
-        accessor = value;
-    }
-
-    public static ProviderIndex of(ClusterPicture picture) {
-        return Objects.requireNonNull(accessor).apply(picture);
+    /** {@return the sorted names of the services that a member's keys offer in any state, including its registered service} */
+    public static List<String> namesOf(MemberPicture member) {
+        return MemberOffers.published(member).stream()
+                .map(OfferStatus::name)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private ServiceOffers service(String name) {
@@ -275,7 +276,7 @@ public final class ProviderIndex {
         return services().keySet();
     }
 
-    /** See {@link ClusterPicture#services}. */
+    /** {@return the providers of each service, sorted by name} */
     public Map<String, List<ServiceProvider>> services() {
         Map<String, List<ServiceProvider>> known = services;
         if (known == null) {
@@ -315,7 +316,7 @@ public final class ProviderIndex {
     }
 
     /** {@return the offers of members that would be ready if they responded} */
-    List<Provider> unresponsive(String name, Selection selection, Predicate<NodeIdentity> counts) {
+    public List<Provider> unresponsive(String name, Selection selection, Predicate<NodeIdentity> counts) {
         return SelectedProviders.callable(service(name).all.stream()
                 .filter(offer -> offer.isCallable()
                         && !offer.isProvider()

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.json;
+package io.gossip.eventbus.internal.picture;
 
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.json.NodeStatusJsonWriter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -21,10 +23,7 @@ public final class SnapshotJsonWriter {
     public static JsonObject header(ClusterPicture picture) {
         JsonArray seeds = new JsonArray();
         picture.seedAddresses().forEach(seed -> seeds.add(seed.toString()));
-        return new JsonObject()
-                .put("sequence", JsonFieldCodec.unsigned(picture.sequence()))
-                .put("cluster_id", picture.clusterId())
-                .put("self", JsonFieldCodec.identity(picture.self()))
+        return NodeStatusJsonWriter.header(picture.sequence(), picture.clusterId(), picture.self())
                 .put("seed_addrs", seeds)
                 .put("required_keys", new JsonArray(picture.requiredKeys()));
     }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.discovery;
+package io.gossip.eventbus.internal.index;
 
-import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.snapshot.OfferStamp;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,12 @@ public final class LazyIndex {
     }
 
     /** Computes the index. Threads that race get the same object. */
-    public ProviderIndex compute(ClusterPicture picture, Predicate<MemberPicture> hasRequiredKeys) {
+    public ProviderIndex compute(
+            ImmutableSortedMemberTable members,
+            Function<MemberPicture, OfferStamp> stampOf,
+            Predicate<MemberPicture> hasRequiredKeys) {
         ProviderIndex base = Objects.requireNonNull(lastComputed.get());
-        ProviderIndex index = base.updatedTo(picture, hasRequiredKeys);
+        ProviderIndex index = base.updatedTo(members, stampOf, hasRequiredKeys);
         ProviderIndex other = own.compareAndExchange(null, index);
         if (other != null) {
             return other;

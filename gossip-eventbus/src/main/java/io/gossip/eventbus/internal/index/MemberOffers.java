@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.discovery;
+package io.gossip.eventbus.internal.index;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
@@ -7,6 +7,7 @@ import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.EntryStatus;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.snapshot.OfferStamp;
 import io.gossip.eventbus.internal.snapshot.PredicateBinarySearch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,9 +37,14 @@ final class MemberOffers {
     private final List<Parsed> parsed;
 
     /** Reads a member, and parses only the offers that differ from those in {@code earlier}. */
-    MemberOffers(MemberPicture member, boolean hasRequiredKeys, boolean isReplaced, @Nullable MemberOffers earlier) {
+    MemberOffers(
+            MemberPicture member,
+            OfferStamp stamp,
+            boolean hasRequiredKeys,
+            boolean isReplaced,
+            @Nullable MemberOffers earlier) {
         identity = member.identity();
-        stamp = OfferStamp.of(member);
+        this.stamp = stamp;
         this.isReplaced = isReplaced;
         boolean hasLeft = member.state() == MemberState.LEFT;
         parsed = hasLeft ? List.of() : parse(member, earlier == null ? List.of() : earlier.parsed);
@@ -48,8 +54,8 @@ final class MemberOffers {
         providers = (int) offers.stream().filter(IndexedOffer::isProvider).count();
     }
 
-    boolean isCurrent(MemberPicture member, boolean isNowReplaced) {
-        return stamp.equals(OfferStamp.of(member)) && isReplaced == isNowReplaced;
+    boolean isCurrent(OfferStamp now, boolean isNowReplaced) {
+        return stamp.equals(now) && isReplaced == isNowReplaced;
     }
 
     Map<String, List<IndexedOffer>> byName() {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.discovery;
+package io.gossip.eventbus.internal.index;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ServiceInfo;
@@ -24,7 +24,7 @@ public record Listing(
         Map<String, String> metadata,
         boolean registered,
         boolean busy) {
-    static Listing ofServiceKey(NodeIdentity member, ServiceInfo service) {
+    public static Listing ofServiceKey(NodeIdentity member, ServiceInfo service) {
         return new Listing(
                 new ServiceProvider(member, service), usable(member, service.host()), false, Map.of(), true, false);
     }
@@ -56,7 +56,7 @@ public record Listing(
         return provider.service().type();
     }
 
-    boolean duplicates(Listing other) {
+    public boolean duplicates(Listing other) {
         return name().equals(other.name()) && isBus() == other.isBus() && Objects.equals(address, other.address);
     }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.snapshot;
+package io.gossip.eventbus.internal.index;
 
 import static io.gossip.eventbus.internal.snapshot.PredicateBinarySearch.firstIndex;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.discovery;
+package io.gossip.eventbus.internal.index;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
@@ -39,7 +39,7 @@ public record OfferKey(
         boolean tls,
         Map<String, String> metadata,
         boolean bus) {
-    public static final String PREFIX = ReservedKeys.PREFIX + "service/";
+    public static final String PREFIX = ReservedKeys.OFFERS;
 
     /** Takes the place of the port in the key of an event bus service. */
     private static final String BUS = "bus";
@@ -82,7 +82,7 @@ public record OfferKey(
         this(name, port, host, shard, tls, metadata, /* bus= */ false);
     }
 
-    static OfferKey ofConsumer(String name, OfferOptions options) {
+    public static OfferKey ofConsumer(String name, OfferOptions options) {
         OfferKey offer = ofConsumer(name, options.getMetadata());
         if (options.getHost() != null || options.getShard() != null || options.isTls()) {
             throw new IllegalArgumentException("Cannot offer " + offer
@@ -95,7 +95,7 @@ public record OfferKey(
         return new OfferKey(name, 0, null, null, /* tls= */ false, metadata, /* bus= */ true);
     }
 
-    static OfferKey of(String name, int port, OfferOptions options) {
+    public static OfferKey of(String name, int port, OfferOptions options) {
         return new OfferKey(name, port, options.getHost(), options.getShard(), options.isTls(), options.getMetadata());
     }
 
@@ -145,16 +145,16 @@ public record OfferKey(
         return address.literal().filter(GossipAddress::isWildcard).isPresent();
     }
 
-    String key() {
+    public String key() {
         return PREFIX + id();
     }
 
-    String id() {
+    public String id() {
         return name + "/" + (bus ? BUS : Integer.toString(port));
     }
 
     /** The mark of a busy offer is not counted in {@link #bytes}. It is shorter than the key, so readers accept the value. */
-    String value(NodeIdentity member, boolean isBusy) {
+    public String value(NodeIdentity member, boolean isBusy) {
         JsonObject json = withOptionalFields(
                 bus ? new JsonObject() : listing(member).provider().service().toJson());
         return (isBusy ? json.put("busy", true) : json).encode();
@@ -174,11 +174,11 @@ public record OfferKey(
         return key().length() + value(member, false).getBytes(StandardCharsets.UTF_8).length;
     }
 
-    HostPort address(NodeIdentity member) {
+    public HostPort address(NodeIdentity member) {
         return new HostPort(host == null ? member.gossipAddress().host() : host, port);
     }
 
-    Listing listing(NodeIdentity member) {
+    public Listing listing(NodeIdentity member) {
         HostPort address = bus ? null : address(member);
         String location = address == null ? BUS + "@" + member.gossipAddress() : address.toString();
         ServiceInfo service = new ServiceInfo(name, shard != null, shard == null ? 0 : shard, location);

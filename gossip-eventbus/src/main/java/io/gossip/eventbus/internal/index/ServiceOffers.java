@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.discovery;
+package io.gossip.eventbus.internal.index;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ServiceProvider;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.discovery;
+package io.gossip.eventbus.internal.index;
 
 import io.gossip.eventbus.MemberPicture;
 import java.util.Locale;
@@ -27,18 +27,6 @@ public enum OfferState {
     /** {@return whether lookups list an offer in this state} */
     public boolean isProvider() {
         return this == READY || this == PAUSED;
-    }
-
-    /** {@return the state that an owner publishes for a claim that is active, or a lease that has expired} */
-    static OfferState of(Claim claim, boolean isDrained) {
-        if (isDrained) {
-            return DRAINED;
-        } else if (!claim.isActive()) {
-            return EXPIRED;
-        } else if (claim.isHealthy()) {
-            return READY;
-        }
-        return claim.checks.fail() || !claim.watch.cause().isEmpty() ? FAILING : STARTING;
     }
 
     /** {@return a published offer as a reader sees it; empty if its member has died after the offer went out of use} */
