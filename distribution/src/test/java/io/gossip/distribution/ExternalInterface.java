@@ -36,7 +36,7 @@ final class ExternalInterface {
             Pattern.compile("(?m)^ {2,6}(?:-\\w, )?(--[\\w-]+(?:=[^\\s,]+)?(?:, --[\\w-]+)*)");
     private static final Pattern NAME = Pattern.compile("--[\\w-]+");
     private static final Pattern SETTING = Pattern.compile(
-            "(?ms)^#### `([\\w-]+)`$.*?^- (?:Applies to: ([^.]+)\\. )?Change: \\w+\\.(?: JSON: `([\\w.]+)`)?");
+            "(?ms)^#### `([\\w-]+)`$.*?^Value: .*?(?: Only: ([^.\\n]+)\\.)?(?: JSON: `([\\w.]+)`\\.)?$");
     private static final Pattern METER = Pattern.compile("(?m)^(gossip_\\w+)(?:\\{(.*)})? ");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
     private static final List<String> EXITS = List.of(
