@@ -15,7 +15,7 @@ import java.util.List;
  * <li>An interrupted {@code append} leaves a prefix of its records.
  * <li>The records of a failed {@code append} are retained while the store is open. The next successful call, even with
  * an empty list, makes them durable too.
- * <li>Corruption is not an error: {@link #open} logs it and returns what it could read.
+ * <li>{@link #open} tolerates a last write that a crash has torn. It fails on other damage, and changes nothing.
  * <li>A closed store can be opened again.
  * </ol>
  *
@@ -28,8 +28,8 @@ public interface MemberStore {
      * Acquires the store exclusively and reads it.
      *
      * @return the state that the previous run left
-     * @throws IOException if the store cannot be used, or was written by a later release. The message is one line that
-     *     names the store and says what to change
+     * @throws IOException if the store cannot be used, is damaged, or was written by a later release. The message is
+     *     one line that names the store and says what to change
      */
     MemberMemory open() throws IOException;
 
