@@ -302,7 +302,7 @@ public final class RandomScenarios {
                 .at(at, new Action.Restart(MemberSet.of(1), false));
         if (hasForgeries) {
             // Two members that have removed each other with forged heartbeats do not meet again, so nobody is removed
-            // here. See the known limits in docs/reference/simulator.md.
+            // here. See the known limits in gossip-simulator/README.md.
             builder.grace(tombstoneGrace, Duration.ofHours(24))
                     .excuseWhereAffected(LawBook.NOTHING_OVERLOOKED)
                     .excuseWhereAffected(LawBook.CONFIRMED_IS_KNOWN)
