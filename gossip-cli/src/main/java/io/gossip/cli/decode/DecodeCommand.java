@@ -30,6 +30,8 @@ import picocli.CommandLine.Spec;
             "",
             "Files and standard input are read as raw bytes, or as hexadecimal text if --hex is"
                     + " given without a value. The default input is standard input.",
+            "Hexadecimal text can have the forms '53 b0', '53:b0', '0x53, 0xb0' and '\\x53\\xb0'.",
+            "With --lines, a malformed datagram yields an object 'error' with 'code', 'offset' and 'message'.",
             "Exit status: 0 decoded, 1 malformed or unreadable input, 2 usage error."
         })
 public final class DecodeCommand implements Callable<Integer> {

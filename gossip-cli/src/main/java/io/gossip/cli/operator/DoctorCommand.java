@@ -38,6 +38,10 @@ import picocli.CommandLine.Option;
                     + " address, its seed nodes and its peers, and tests the ports that live members announce."
                     + " Prints each finding with advice, including those of the dashboard. Probes are sent from this machine, so"
                     + " run the command on the member's machine first.",
+            "It examines up to 5 live peers, 3 dead members and 10 seed nodes, the ports of 32 live members, and 128"
+                    + " offered ports. It tests IP fragmentation with datagrams of up to 9,500 bytes, and tolerates a"
+                    + " clock skew of 5 s. A member that has never had a peer logs a harmless warning about the"
+                    + " cluster id of a probe. Seed nodes that do not respond never get the token.",
             "Exit status: 0 healthy, 1 problems or warnings found, 2 usage error."
         })
 public final class DoctorCommand extends AbstractHttpApiCommand {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class BackupDownloadResource {
-    private static final long STALL_MILLIS = 30_000; // documented in docs/reference/http-api.md
+    private static final long STALL_MILLIS = 30_000; // documented in openapi.json
     private static final String STOPPING = "the web interface has stopped";
 
     private final Vertx vertx;
