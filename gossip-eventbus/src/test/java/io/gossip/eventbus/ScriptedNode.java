@@ -7,6 +7,7 @@ import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry.Claim;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.util.Random;
@@ -16,14 +17,21 @@ final class ScriptedNode implements AutoCloseable {
     private static final GossipAddresses GOSSIP = new GossipAddresses("gossip");
 
     final Vertx vertx = Vertx.vertx();
-    private LocalMemberRegistryEntry member;
+    private Claim claim;
+    private InProcessSnapshotPublisher snapshots;
     private boolean missed;
     ClusterPicture actual = Samples.alone(0);
 
     ScriptedNode() {
         GossipCodecs.register(vertx);
-        member = VertxLocalMemberRegistry.claim(vertx, GOSSIP);
-        member.snapshots().reset(actual);
+        start();
+    }
+
+    private void start() {
+        claim = VertxLocalMemberRegistry.claim(vertx, GOSSIP, 1);
+        snapshots = new InProcessSnapshotPublisher(vertx, GOSSIP, member -> false, picture -> picture, update -> {});
+        claim.register(new LocalMemberRegistryEntry(snapshots, null, null, null));
+        snapshots.reset(actual);
     }
 
     @Override
@@ -39,9 +47,9 @@ final class ScriptedNode implements AutoCloseable {
         actual = actual.after(publication);
         if (missed) {
             missed = false;
-            member.snapshots().reset(actual);
+            snapshots.reset(actual);
         } else {
-            member.snapshots().apply(publication);
+            snapshots.apply(publication);
         }
     }
 
@@ -65,15 +73,14 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     InProcessSnapshotPublisher publisher() {
-        return member.snapshots();
+        return snapshots;
     }
 
     /** Replaces the member with a new one at the same prefix. */
     void restart(ClusterPicture first) {
-        VertxLocalMemberRegistry.release(vertx, member);
-        member = VertxLocalMemberRegistry.claim(vertx, GOSSIP);
+        claim.release();
         actual = first;
-        member.snapshots().reset(first);
+        start();
     }
 
     void assertCatchesUp(ClusterView view) {

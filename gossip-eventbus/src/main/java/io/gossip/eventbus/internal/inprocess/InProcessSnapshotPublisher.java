@@ -32,13 +32,29 @@ public final class InProcessSnapshotPublisher {
     private record Readers(List<Consumer<SnapshotUpdate>> all) {}
 
     private final List<Consumer<SnapshotUpdate>> readers;
+    private final Predicate<NodeIdentity> isRefilling;
+    private final UnaryOperator<ClusterPicture> markPauses;
+    private final Consumer<SnapshotUpdate> firstReader;
     private volatile @Nullable SnapshotUpdate current;
-    private volatile Predicate<NodeIdentity> isRefilling = member -> false;
-    private volatile UnaryOperator<ClusterPicture> markPauses = UnaryOperator.identity();
-    private volatile Consumer<SnapshotUpdate> firstReader = update -> {};
+    private volatile boolean hasLeft;
 
-    InProcessSnapshotPublisher(Vertx vertx, GossipAddresses addresses) {
+    /**
+     * Creates a publisher that has no snapshot yet.
+     *
+     * @param isRefilling the source of {@link SnapshotUpdate#refilling}
+     * @param markPauses adds the current pauses to a snapshot
+     * @param firstReader gets each snapshot before anyone else can see it
+     */
+    public InProcessSnapshotPublisher(
+            Vertx vertx,
+            GossipAddresses addresses,
+            Predicate<NodeIdentity> isRefilling,
+            UnaryOperator<ClusterPicture> markPauses,
+            Consumer<SnapshotUpdate> firstReader) {
         readers = readers(vertx, addresses);
+        this.isRefilling = isRefilling;
+        this.markPauses = markPauses;
+        this.firstReader = firstReader;
     }
 
     /** Subscribes a reader to later snapshots of any member that has the prefix. It must neither block nor throw. */
@@ -53,19 +69,14 @@ public final class InProcessSnapshotPublisher {
         return Optional.ofNullable(current);
     }
 
-    /** Sets the source of {@link SnapshotUpdate#refilling}. Call this before the first snapshot. */
-    public void setRefillCheck(Predicate<NodeIdentity> check) {
-        isRefilling = check;
+    /** Marks the member as leaving, so that new readers no longer get its snapshot. */
+    public void leave() {
+        hasLeft = true;
     }
 
-    /** Sets the function that adds the current pauses to a snapshot. Call this before the first snapshot. */
-    public void setPauseMarker(UnaryOperator<ClusterPicture> marker) {
-        markPauses = marker;
-    }
-
-    /** Sets a reader that gets each snapshot before anyone else can see it. Call this before the first snapshot. */
-    public void setFirstReader(Consumer<SnapshotUpdate> reader) {
-        firstReader = reader;
+    /** Returns whether the member has left or is leaving. */
+    public boolean hasLeft() {
+        return hasLeft;
     }
 
     /** Replaces the snapshot with one that does not follow from the previous one, and notifies readers. */
