@@ -7,7 +7,6 @@ import io.gossip.core.internal.text.Utf8;
 import io.gossip.eventbus.internal.index.OfferKey;
 import io.gossip.eventbus.internal.index.OfferState;
 import io.gossip.eventbus.internal.index.StatesKey;
-import io.gossip.eventbus.internal.index.StatesKey.Entry;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.NodeLocal;
@@ -34,7 +33,7 @@ final class StatesWriter {
 
     private static final NodeLocal<StatesWriter> OF_NODE = new NodeLocal<>(StatesWriter::new);
 
-    private record Encoded(Entry entry, String field) {}
+    private record Encoded(StatesKey.Entry entry, String field) {}
 
     private final Map<String, Encoded> unlisted = new TreeMap<>();
 
@@ -66,9 +65,14 @@ final class StatesWriter {
      * @param entry null if the offer has ended
      * @param haveKeysChanged whether that write has changed anything
      */
-    void update(GossipNode node, ClusterAccess access, OfferKey offer, @Nullable Entry entry, boolean haveKeysChanged) {
+    void update(
+            GossipNode node,
+            ClusterAccess access,
+            OfferKey offer,
+            StatesKey.@Nullable Entry entry,
+            boolean haveKeysChanged) {
         String id = offer.id();
-        Entry wanted = entry == null || entry.state() == OfferState.READY ? null : entry;
+        StatesKey.Entry wanted = entry == null || entry.state() == OfferState.READY ? null : entry;
         Encoded known = unlisted.get(id);
         if (!haveKeysChanged && Objects.equals(wanted, known == null ? null : known.entry())) {
             return;
