@@ -8,6 +8,7 @@ import io.gossip.core.internal.table.Member;
 import io.gossip.eventbus.internal.index.OfferKey;
 import io.gossip.eventbus.internal.index.OfferState;
 import io.gossip.eventbus.internal.index.StatesKey;
+import io.gossip.eventbus.internal.vertx.LastingContext;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.store.NotStoredException;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,15 +48,19 @@ final class BusOffers {
     /** The consumers of a claim. The node is that of the cluster manager, which outlives the claim's member. */
     private record Binding(Claim claim, GossipNode node, String address, List<BusConsumer> consumers) {}
 
-    private final OfferTable table;
+    private final LastingContext loop;
+    private final LongSupplier clock;
+    private final Claims claims;
     private final Deliveries deliveries;
 
     /** Each stays until its consumers are unregistered, which a blocked context can delay beyond the end of its claim. */
     private final Map<Claim, Binding> bindings = new LinkedHashMap<>();
 
-    BusOffers(OfferTable table) {
-        this.table = table;
-        deliveries = new Deliveries(table.loop.context().owner().eventBus(), table.clock);
+    BusOffers(LastingContext loop, LongSupplier clock, Claims claims) {
+        this.loop = loop;
+        this.clock = clock;
+        this.claims = claims;
+        deliveries = new Deliveries(loop.context().owner().eventBus(), clock);
     }
 
     /** An address has one routing key, so it can follow the state of only one offer. */
@@ -107,19 +113,19 @@ final class BusOffers {
     }
 
     private Optional<String> routingValue(GossipNode node, String address) {
-        List<Claim> claims = bindings.values().stream()
+        List<Claim> bound = bindings.values().stream()
                 .filter(binding -> binding.address.equals(address))
                 .map(Binding::claim)
                 .toList();
-        Optional<StatesKey.Entry> ready = claims.stream()
+        Optional<StatesKey.Entry> ready = bound.stream()
                 .filter(claim -> claim.isActive() && claim.isAt(node) && claim.member.isReady())
-                .flatMap(claim -> table.entry(node, claim.offer).stream())
+                .flatMap(claim -> claims.entry(node, claim.offer).stream())
                 .filter(entry -> entry.state() == OfferState.READY)
                 .findFirst();
         if (ready.isPresent()) {
             return ready.filter(StatesKey.Entry::busy).map(busy -> EventBusReservedKeys.BUSY);
         }
-        return claims.isEmpty() ? Optional.empty() : Optional.of("");
+        return bound.isEmpty() ? Optional.empty() : Optional.of("");
     }
 
     /** {@return the members that have not confirmed a routing key, and those on the bus that would not obey it} */
@@ -171,11 +177,11 @@ final class BusOffers {
     }
 
     private long endNanos() {
-        return table.clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(STOP_MILLIS);
+        return clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(STOP_MILLIS);
     }
 
     private long millisUntil(long nanos) {
-        return TimeUnit.NANOSECONDS.toMillis(nanos - table.clock.getAsLong());
+        return TimeUnit.NANOSECONDS.toMillis(nanos - clock.getAsLong());
     }
 
     /** The steps go on after the limit has completed the result, because a blocked context can delay them. */
@@ -183,22 +189,20 @@ final class BusOffers {
             Binding binding, long endNanos, Function<BusConsumer, Future<?>> afterBacklog, Runnable afterReplies) {
         List<Future<Void>> ended = binding.consumers.stream()
                 .map(consumer -> awaitBacklog(consumer, endNanos)
-                        .compose(empty -> table.loop.call(
-                                () -> afterBacklog.apply(consumer).<Void>mapEmpty())))
+                        .compose(empty ->
+                                loop.call(() -> afterBacklog.apply(consumer).<Void>mapEmpty())))
                 .toList();
         Future<Void> answered = Future.join(ended)
                 .compose(done -> await(deliveries.answered(binding.address), millisUntil(endNanos)))
                 .andThen(done -> afterReplies.run());
-        return table.loop
-                .within(Math.max(0, millisUntil(endNanos)) + 2 * POLL_MILLIS, answered)
+        return loop.within(Math.max(0, millisUntil(endNanos)) + 2 * POLL_MILLIS, answered)
                 .otherwiseEmpty();
     }
 
     /** It begins with a delay, because a sender's thread that has just chosen the consumer may not have passed its message on yet. */
     private Future<Void> awaitBacklog(BusConsumer consumer, long endNanos) {
-        return table.loop
-                .delay(POLL_MILLIS)
-                .compose(due -> table.loop.call(consumer::hasBacklog))
+        return loop.delay(POLL_MILLIS)
+                .compose(due -> loop.call(consumer::hasBacklog))
                 .compose(hasBacklog -> hasBacklog && millisUntil(endNanos) > 0
                         ? awaitBacklog(consumer, endNanos)
                         : Future.succeededFuture());
@@ -207,6 +211,6 @@ final class BusOffers {
     private Future<Void> await(BooleanSupplier condition, long leftMillis) {
         return leftMillis <= 0 || condition.getAsBoolean()
                 ? Future.succeededFuture()
-                : table.loop.delay(POLL_MILLIS).compose(due -> await(condition, leftMillis - POLL_MILLIS));
+                : loop.delay(POLL_MILLIS).compose(due -> await(condition, leftMillis - POLL_MILLIS));
     }
 }

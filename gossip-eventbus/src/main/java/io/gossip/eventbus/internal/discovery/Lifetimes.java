@@ -36,7 +36,7 @@ final class Lifetimes {
         LastingContext loop = new LastingContext(vertx);
         table = new OfferTable(loop, Environment.of(vertx)::nanoTime);
         // The result has no context, because that of the caller of close() may be blocked.
-        close.set(() -> CloseSteps.track(loop.context(), loop.start(table::endAll, Promise.promise())));
+        close.set(() -> CloseSteps.track(loop.context(), loop.start(table.shutdowns::endAll, Promise.promise())));
     }
 
     static Lifetimes of(Vertx vertx) {
@@ -75,7 +75,7 @@ final class Lifetimes {
         @Override
         public Future<?> stop() {
             deployments.remove(parentId);
-            return table.loop.call(() -> table.end(owner));
+            return table.loop.call(() -> table.shutdowns.end(owner));
         }
     }
 }
