@@ -82,6 +82,11 @@ public final class EngineConfigFactory {
         return payloadBytes;
     }
 
+    /** {@return the dead node grace period as a number of rounds} */
+    public static long gracePeriodRounds(GossipNodeOptions options) {
+        return options.getDeadNodeGraceMillis() / options.getGossipIntervalMillis();
+    }
+
     public static int maxStreamBytes(GossipNodeOptions options, long heapBytes) {
         Integer set = options.getMaxStreamBytes();
         return set != null ? set : maxStreamBytes(heapBytes);

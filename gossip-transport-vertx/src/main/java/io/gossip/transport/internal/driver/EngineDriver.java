@@ -11,49 +11,24 @@ import io.gossip.core.engine.Step;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.keys.ReservedKeys;
-import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
-import io.gossip.core.internal.table.Pause;
-import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.core.state.KeyMutation;
-import io.gossip.core.wire.ProtocolVersion;
-import io.gossip.transport.Datagram;
-import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.Reconfiguration;
-import io.gossip.transport.internal.address.AddressSelectionRules;
-import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
-import io.gossip.transport.internal.discovery.SecretMismatches;
-import io.gossip.transport.internal.discovery.SeedLookups;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.NodeActivityLogger;
-import io.gossip.transport.internal.health.AddressWatch;
-import io.gossip.transport.internal.health.LoopWatch;
 import io.gossip.transport.internal.health.NodeHealth;
-import io.gossip.transport.internal.liveness.ProbeTimes;
-import io.gossip.transport.internal.liveness.Prober;
-import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.option.NodeOptionTable;
-import io.gossip.transport.internal.option.NodeSettings;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
-import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.socket.SocketReopenSupervisor;
-import io.gossip.transport.internal.startup.LocalPorts;
 import io.gossip.transport.internal.timer.CancellableTimerGroup;
-import io.gossip.transport.internal.timer.GossipRoundScheduler;
-import io.gossip.transport.internal.timer.TimerScheduler;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
-import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,265 +36,103 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the engine of a running node. It passes datagrams, timer events and commands to the engine one at a time, and
- * carries out the resulting effects. It makes no protocol decisions. Confined to the node's context, except for
- * {@link #options}, {@link #health} and {@link #ended}.
+ * Passes inputs to the engine of a running node, one at a time, and carries out the resulting effects. It makes no decisions. Confined
+ * to the node's context.
  */
 public final class EngineDriver {
-    /** The first round waits at most this long for the seed names, so that a slow name server cannot delay joining. */
-    private static final long FIRST_LOOKUP_MILLIS = 5_000;
-
-    private static final long ALONE_WARNING_MILLIS = 3_000;
-    /** A limit of a stop. Members that have missed the leave learn of it from others, or detect a failure. */
-    private static final long LEAVE_TIMEOUT_MILLIS = 2_000;
-
     private static final long LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final Future<Void> DONE = Future.succeededFuture();
 
-    private enum Phase {
+    enum Phase {
         RUNNING,
         LEAVING,
         STOPPED
     }
 
-    private final NodeEventLoopContext context;
     private final Environment environment;
     private final Gossiper engine;
-    private final SocketReopenSupervisor socket;
-    private final PeriodicSeedRefresher seeds;
-    private final SecretMismatches mismatches;
-    private final List<GossipAddress> localRange;
-    private final Promise<Void> firstSeedLookup = Promise.promise();
-    private final GossipRoundScheduler rounds;
     private final MemberTable members;
-    private final ApplicationListenerDispatcher listeners;
-    private final @Nullable NodeStateRecorder persistence;
-    private final @Nullable TcpConnectionCrashDetector liveness;
+    private final SocketReopenSupervisor socket;
     private final @Nullable BestEffortPeerChannel tunnel;
-    private final Prober prober;
+    private final @Nullable NodeStateRecorder persistence;
+    private final NodeHealth health;
+    private final Consumer<List<MemberEvent>> beforeListeners;
+    private final Consumer<List<ClusterEvent>> afterListeners;
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
     private final NodeActivityLogger log;
-    private final NodeHealth health;
-    private final LoopWatch.Pulse roundPulse;
-    private final Promise<Void> ended = Promise.promise();
-    private volatile GossipNodeOptions options; // the object is never modified once assigned
-    private ProbeTimes probeTimes;
-    private Phase phase = Phase.RUNNING;
-    private Future<Void> lastSent = DONE;
+    private final ApplicationListenerDispatcher listeners;
     private final CancellableTimerGroup timers;
     private final Map<Long, Promise<Set<NodeIdentity>>> pendingAcks = new HashMap<>();
+    private Phase phase = Phase.RUNNING;
+    private Future<Void> lastSent = DONE;
+    private Runnable onLeft = () -> {};
     private long nextId;
 
     /**
-     * Creates a driver. {@code persistence} is null without a store, and {@code peerPort} without a peer
-     * port. {@code isAddressFromRoutes} says whether a restart would choose the address again.
+     * Creates a driver.
+     *
+     * @param tunnel null without a peer port
+     * @param persistence null without a store
+     * @param beforeListeners receives each change of the member table, before the listeners do
+     * @param afterListeners receives the events of each step, after the listeners have
      */
-    public EngineDriver(
+    EngineDriver(
             NodeEventLoopContext context,
-            GossipNodeOptions options,
             Gossiper engine,
             MemberTable members,
             SocketReopenSupervisor socket,
-            PeriodicSeedRefresher seeds,
-            List<GossipAddress> localRange,
-            RandomGenerator jitter,
+            @Nullable BestEffortPeerChannel tunnel,
             @Nullable NodeStateRecorder persistence,
-            @Nullable PeerPortConnectionManager peerPort,
-            boolean isAddressFromRoutes,
+            NodeHealth health,
+            Consumer<List<MemberEvent>> beforeListeners,
+            Consumer<List<ClusterEvent>> afterListeners,
             Logger logger) {
-        this.context = context;
         this.environment = Environment.of(context.vertx());
-        this.options = options;
         this.engine = engine;
-        this.socket = socket;
-        this.seeds = seeds;
-        this.mismatches = new SecretMismatches(environment.nanoTime());
-        this.localRange = localRange;
-        this.rounds = new GossipRoundScheduler(
-                context, environment::nanoTime, jitter, this::round, options.getGossipIntervalMillis());
         this.members = members;
-        this.timers = new CancellableTimerGroup(context);
+        this.socket = socket;
+        this.tunnel = tunnel;
         this.persistence = persistence;
-        this.probeTimes = probeTimes(options, environment);
-        LivenessActions actions = new LivenessActions();
-        this.prober = new Prober(members, peerPort, context, environment::nanoTime, actions);
-        this.liveness = peerPort == null || !options.isLifeLine()
-                ? null
-                : new TcpConnectionCrashDetector(
-                        members, peerPort, context, environment::nanoTime, jitter, prober, actions);
-        this.tunnel = peerPort == null
-                ? null
-                : peerPort.openTunnel(
-                        this::receivedByTunnel, () -> engine.config().authenticated());
+        this.health = health;
+        this.beforeListeners = beforeListeners;
+        this.afterListeners = afterListeners;
         this.logger = logger;
-        this.health = newHealth(isAddressFromRoutes);
-        this.roundPulse = health.loop().add(FIRST_LOOKUP_MILLIS);
         this.rateLimitedLog = new RateLimitedLog(logger, environment::nanoTime, LOG_PERIOD_NANOS);
         this.listeners = new ApplicationListenerDispatcher(rateLimitedLog);
+        this.timers = new CancellableTimerGroup(context);
         this.log = new NodeActivityLogger(
                 VertxAwareLoggerFactory.of(NodeActivityLogger.class),
                 engine.config().self(),
                 environment::nanoTime);
     }
 
-    /** Watches the address of the socket, or the advertised one if the socket has the wildcard address. */
-    private NodeHealth newHealth(boolean isAddressFromRoutes) {
-        boolean isBound = !socket.address().isWildcard();
-        InetAddress address = socket.transport().hasTcp()
-                ? AddressSelectionRules.ip(
-                        isBound ? socket.address() : engine.config().self().gossipAddress())
-                : InetAddress.getLoopbackAddress(); // the addresses of other transports are not the machine's
-        TimerScheduler readerTimers =
-                (millis, task) -> TimerHandleFactory.setTimer(context.vertx().getOrCreateContext(), millis, task);
-        return new NodeHealth(
-                new LoopWatch(environment::nanoTime, context::hasEnded, readerTimers, logger),
-                new AddressWatch(environment, address, isAddressFromRoutes, logger));
+    /** {@return the engine} The effects of a call to it belong in {@link #perform}. */
+    Gossiper engine() {
+        return engine;
     }
 
-    private static ProbeTimes probeTimes(GossipNodeOptions options, Environment environment) {
-        return new ProbeTimes(
-                options.getGossipIntervalMillis(),
-                NodeOptionTable.silenceTimeoutMillis(NodeSettings.of(options).values()),
-                options.getPauseTimeout().toMillis(),
-                environment.refusalDelayMillis());
+    long nanoTime() {
+        return environment.nanoTime();
     }
 
-    public Future<Boolean> hasSuccessor(NodeIdentity member) {
-        return prober.hasSuccessor(member);
+    NodeActivityLogger log() {
+        return log;
     }
 
-    public NodeHealth health() {
-        return health;
-    }
-
-    public void begin(boolean isClusterManager) {
-        log.started(options.getClusterId());
-        health.address().check();
-        if (tunnel != null) {
-            perform(engine.announceTunnel(tunnel.port(), environment.nanoTime()));
-        }
-        if (options.isLiteMember()) {
-            announce(ReservedKeys.LITE, "");
-        }
-        announce(ReservedKeys.CAN, Capabilities.ofNode(engine.config().abilities()));
-        announce(ReservedKeys.PROTOCOL, ProtocolVersion.codes());
-        String zone = options.getZone();
-        if (zone != null) {
-            announce(ReservedKeys.ZONE, zone);
-        }
-        if (liveness != null) {
-            liveness.begin();
-        }
-        if (isClusterManager) {
-            socket.onMismatch(this::secretMismatched);
-        }
-        socket.begin(this::received, this::announce);
-        rounds.startWithin(FIRST_LOOKUP_MILLIS);
-        timers.set(ALONE_WARNING_MILLIS, () -> warnIfAlone(isClusterManager));
-        seeds.onLookup((all, confirmed) -> step(nowNanos -> engine.seedsLookedUp(all, confirmed, nowNanos)));
-        seeds.start(this::seedsResolved).onComplete(lookedUp -> {
-            rounds.start();
-            firstSeedLookup.complete();
-        });
-    }
-
-    private void seedsResolved(Set<GossipAddress> addresses) {
-        mismatches.setSeeds(addresses);
-        handle(new Input.SeedNodesResolved(addresses));
-    }
-
-    private void secretMismatched(GossipAddress source) {
-        // Local discovery also finds unrelated applications.
-        if (phase != Phase.RUNNING || LocalPorts.isNeighbour(source, localRange, options.getSeedNodes())) {
-            return;
-        }
-        switch (mismatches.received(source, environment.nanoTime())) {
-            case NONE -> {}
-            case CONTACT -> contact(source, null);
-            case LOOK_UP -> seeds.refresh();
-        }
-    }
-
-    public SeedReplies seedReplies() {
-        return engine.readClosed(SeedReplies::of, environment.nanoTime());
-    }
-
-    public List<GossipAddress> seedsWithOtherSecret() {
-        return mismatches.recent(environment.nanoTime());
-    }
-
-    public Future<Void> firstSeedLookup() {
-        return firstSeedLookup.future();
-    }
-
-    public Future<Void> refreshSeeds() {
-        return seeds.refresh();
-    }
-
-    public List<List<GossipAddress>> seedAnswers() {
-        return seeds.answers();
-    }
-
-    public SeedLookups seedLookups() {
-        return seeds.lookups();
-    }
-
-    public List<String> retryUnresolvedSeeds() {
-        return seeds.retryUnresolved();
-    }
-
-    /** Warns that no seed responds, because a mistyped seed address has no other symptom. A cluster manager warns itself. */
-    private void warnIfAlone(boolean isClusterManager) {
-        List<String> asked = new ArrayList<>(options.otherSeedNodes());
-        if (options.getSeedSource() != null) {
-            asked.add("those of the seed source");
-        }
-        if (!isClusterManager && phase == Phase.RUNNING && members.isAlone() && !asked.isEmpty()) {
-            logger.log(
-                    Level.WARNING,
-                    "no seed node has responded within " + ALONE_WARNING_MILLIS / 1_000 + " s ("
-                            + String.join(", ", asked)
-                            + "): this member is alone and keeps trying. Check the seed addresses and"
-                            + " the cluster id, that UDP is not blocked, and that all members have the same secret or none");
-        }
+    /** Runs a task after a delay, unless the node has stopped by then. */
+    void after(long delayMillis, Runnable task) {
+        timers.set(delayMillis, task);
     }
 
     // ---- inputs
-
-    private void received(Datagram datagram) {
-        handle(new Input.Received(datagram.bytes(), datagram.source()));
-        endRefills();
-        prober.datagramReceived(datagram.source());
-        List<GossipAddress> foreign = engine.takeForeignAddresses();
-        if (!foreign.isEmpty()) {
-            checkForeign(foreign);
-        }
-    }
-
-    private void receivedByTunnel(NodeIdentity sender, byte[] datagram) {
-        if (phase != Phase.STOPPED) {
-            received(new Datagram(datagram, sender.gossipAddress()));
-        }
-    }
-
-    private void checkForeign(List<GossipAddress> addresses) {
-        for (GossipAddress foreign : addresses) {
-            seeds.confirm(foreign);
-            if (liveness != null) {
-                members.at(foreign).toList().forEach(member -> liveness.mayBeReplaced(member.identity()));
-            }
-        }
-    }
 
     /** {@return the members that did not acknowledge in time} */
     public Future<Set<NodeIdentity>> awaitKnown(long version, Set<NodeIdentity> members, long timeoutNanos) {
@@ -328,27 +141,6 @@ public final class EngineDriver {
         pendingAcks.put(id, settled);
         handle(new Input.KnowledgeAwaited(id, version, members, timeoutNanos));
         return settled.future();
-    }
-
-    private void round() {
-        long startNanos = environment.nanoTime();
-        prober.roundBegan(startNanos);
-        handle(new Input.RoundDue());
-        endRefills();
-        rounds.next(engine.nextRoundNanos());
-        roundPulse.beat(maxRoundGapMillis());
-        prober.roundEnded();
-        if (persistence != null) {
-            persistence.roundDone().forEach(peer -> contact(peer.address(), peer.nodeId()));
-        }
-        if (health.address().state() != AddressWatch.State.PRESENT) {
-            health.address().check();
-        }
-        listeners.roundDone(environment.nanoTime() - startNanos);
-    }
-
-    private long maxRoundGapMillis() {
-        return options.getGossipIntervalMillis() * 5 / 4; // the scheduler adds jitter
     }
 
     /**
@@ -370,69 +162,6 @@ public final class EngineDriver {
                 : persistence.stored(step.wroteKeys(), configured).map(step.value());
     }
 
-    /** Carries out the requests of the prober and the life line. */
-    private final class LivenessActions implements Prober.Node {
-        @Override
-        public void sendSyn(GossipAddress member) {
-            contact(member, null);
-        }
-
-        @Override
-        public void gone(NodeIdentity member) {
-            handle(new Input.ProcessGone(member));
-        }
-
-        @Override
-        public void write(String key, String value) {
-            announce(key, value);
-        }
-
-        @Override
-        public void unreachable(NodeIdentity member) {
-            perform(engine.unreachable(member, environment.nanoTime()));
-        }
-
-        @Override
-        public long silenceMillis(NodeIdentity member) {
-            return TimeUnit.NANOSECONDS.toMillis(engine.silenceNanos(member, environment.nanoTime()));
-        }
-
-        @Override
-        public long heartbeat(NodeIdentity member) {
-            return engine.heartbeat(member);
-        }
-
-        @Override
-        public double suspicion(NodeIdentity member) {
-            return engine.phi(member, environment.nanoTime()) / options.getPhiThreshold();
-        }
-
-        @Override
-        public void excuse(NodeIdentity member, long silenceMillis) {
-            engine.excuse(member, TimeUnit.MILLISECONDS.toNanos(silenceMillis));
-        }
-
-        @Override
-        public void setPause(NodeIdentity member, Pause pause) {
-            List<MemberEvent> events = members.setPause(member, pause, environment.nanoTime());
-            if (!events.isEmpty()) {
-                String change = switch (pause) {
-                    case NONE -> " is no longer paused";
-                    case SHORT -> " is paused: it is silent, but its machine accepts connections";
-                    case LONG -> " is still paused, so its keys move, and writes no longer wait for it";
-                };
-                logger.log(Level.INFO, "Member " + ErrorTextSanitizer.oneLine(member.toString()) + change);
-                tableChanged(events);
-                listeners.pauseChanged();
-            }
-        }
-
-        @Override
-        public ProbeTimes times() {
-            return probeTimes;
-        }
-    }
-
     /** Writes a reserved key of this node. */
     public void announce(String key, String value) {
         Step<?> step = engine.withState(access -> access.setReserved(key, Optional.of(value)), environment.nanoTime());
@@ -449,12 +178,7 @@ public final class EngineDriver {
 
     /** {@return a future that completes when all datagrams that the input caused have been sent} */
     public Future<Void> handle(Input input) {
-        return step(nowNanos -> {
-            List<Effect> effects = engine.handle(input, nowNanos);
-            return input instanceof Input.Received received
-                    ? withoutNeighbourNotice(effects, received.source())
-                    : effects;
-        });
+        return step(nowNanos -> engine.handle(input, nowNanos));
     }
 
     /** See {@link Gossiper#contact}. */
@@ -462,7 +186,8 @@ public final class EngineDriver {
         return step(nowNanos -> engine.contact(target, nodeId, nowNanos));
     }
 
-    private Future<Void> step(LongFunction<List<Effect>> call) {
+    /** Runs one step of the engine. An exception is logged, and leaves the node running. */
+    Future<Void> step(LongFunction<List<Effect>> call) {
         List<Effect> effects;
         try {
             effects = call.apply(environment.nanoTime());
@@ -478,31 +203,6 @@ public final class EngineDriver {
         return perform(effects);
     }
 
-    /** Local discovery contacts every cluster on the machine, so another cluster id is no fault unless a seed has it. */
-    private List<Effect> withoutNeighbourNotice(List<Effect> effects, GossipAddress source) {
-        if (!hasOtherCluster(effects) || !LocalPorts.isNeighbour(source, localRange, options.getSeedNodes())) {
-            return effects;
-        }
-        logger.log(
-                Level.INFO,
-                "The member at " + source + " on this machine has another cluster id, so the two stay apart");
-        return effects.stream().filter(effect -> !isOtherCluster(effect)).toList();
-    }
-
-    /** This runs for each datagram, where a stream is too costly. */
-    private static boolean hasOtherCluster(List<Effect> effects) {
-        for (int i = 0; i < effects.size(); i++) {
-            if (isOtherCluster(effects.get(i))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isOtherCluster(Effect effect) {
-        return effect instanceof Effect.Notice notice && notice.kind() == Effect.Notice.Kind.BAD_CLUSTER;
-    }
-
     // ---- effects
 
     /**
@@ -510,7 +210,7 @@ public final class EngineDriver {
      * member's keys, datagrams that may confirm them go last: their writer may act as soon as it has the confirmation,
      * and expects that the handlers on this event loop have seen them. Each group keeps its order.
      */
-    private Future<Void> perform(List<Effect> effects) {
+    Future<Void> perform(List<Effect> effects) {
         boolean holdsConfirmations = changesKeysOfOthers(effects);
         Future<Void> sent = DONE;
         int sends = 0;
@@ -534,7 +234,7 @@ public final class EngineDriver {
         if (phase == Phase.LEAVING) {
             lastSent = both(lastSent, sent);
             if (engine.hasLeft()) {
-                lastSent.onComplete(ignored -> endLeave());
+                lastSent.onComplete(ignored -> onLeft.run());
             }
         }
         return sent;
@@ -576,7 +276,7 @@ public final class EngineDriver {
         effects.forEach(this::dispatch);
     }
 
-    private void endRefills() {
+    void endRefills() {
         List<MemberEvent> events = members.endRefills();
         if (!events.isEmpty()) {
             tableChanged(events);
@@ -584,25 +284,15 @@ public final class EngineDriver {
         listeners.refillsMayHaveEnded();
     }
 
-    private void tableChanged(List<MemberEvent> events) {
-        seeds.alone(members.isAloneButForLite());
-        if (persistence != null) {
-            persistence.changed(events);
-        }
-        if (liveness != null) {
-            liveness.changed(events);
-        }
+    void tableChanged(List<MemberEvent> events) {
+        beforeListeners.accept(events);
         listeners.membersChanged(events);
     }
 
     private void changed(List<ClusterEvent> changes) {
         tableChanged(members.apply(changes, environment.nanoTime()));
         listeners.changed(changes);
-        for (ClusterEvent change : changes) {
-            if (change instanceof ClusterEvent.MemberDead || change instanceof ClusterEvent.MemberLeft) {
-                seeds.confirm(change.identity().gossipAddress());
-            }
-        }
+        afterListeners.accept(changes);
     }
 
     private void dispatch(Effect effect) {
@@ -635,116 +325,35 @@ public final class EngineDriver {
         }
     }
 
-    // ---- shutdown
+    // ---- phases
+
+    Phase phase() {
+        return phase;
+    }
 
     public boolean isRunning() {
         return phase == Phase.RUNNING;
     }
 
-    /** Announces a graceful leave, and stops when the notified members have confirmed it or the timeout expires. */
-    public Future<Void> close() {
-        if (phase == Phase.RUNNING) {
-            phase = Phase.LEAVING;
-            prober.cancelResume();
-            health.close();
-            rounds.stop();
-            seeds.stop();
-            timers.set(LEAVE_TIMEOUT_MILLIS, this::endLeave);
-            step(engine::leave);
-        }
-        return ended();
+    /** Makes the state read-only. {@code whenLeft} runs once the engine has left, and all datagrams from now on have been sent. */
+    void beginLeave(Runnable whenLeft) {
+        phase = Phase.LEAVING;
+        onLeft = whenLeft;
     }
 
-    private void endLeave() {
-        Map<NodeIdentity, Long> unconfirmed = engine.unconfirmedLeave();
-        if (phase == Phase.LEAVING && !unconfirmed.isEmpty()) {
-            long version = engine.readClosed(access -> access.node(access.self()), environment.nanoTime())
-                    .orElseThrow()
-                    .maxVersion();
-            StringJoiner names = new StringJoiner(", ");
-            unconfirmed.forEach((member, shown) -> names.add(ErrorTextSanitizer.oneLine(member.toString())
-                    + (shown == 0 ? " confirmed nothing" : " confirmed version " + shown)));
-            logger.log(
-                    Level.WARNING,
-                    "This member stops although others have not confirmed its leave at version " + version + ": "
-                            + names
-                            + ". Unless another member relays it, they miss the last writes, and list this member as dead."
-                            + " Check those members and the network, or call awaitKnown after large writes");
-        }
-        stop();
+    /** Cancels the timers, and fails the calls that wait for acknowledgements. */
+    void stop() {
+        phase = Phase.STOPPED;
+        timers.cancelAll();
+        pendingAcks
+                .values()
+                .forEach(waiting -> waiting.fail(new IllegalStateException(
+                        "The gossip node was closed while it waited for acknowledgements, so other members may or may not"
+                                + " have the write. If it matters, repeat it after the node has restarted")));
+        pendingAcks.clear();
     }
 
-    /** Stops without a graceful leave. */
-    public Future<Void> abort() {
-        stop();
-        return ended();
-    }
-
-    private void stop() {
-        if (phase != Phase.STOPPED) {
-            prober.stop();
-            if (liveness != null) {
-                liveness.stop(phase == Phase.LEAVING);
-            }
-            phase = Phase.STOPPED;
-            health.close();
-            timers.cancelAll();
-            pendingAcks
-                    .values()
-                    .forEach(waiting -> waiting.fail(new IllegalStateException(
-                            "The gossip node was closed while it waited for acknowledgements, so other members may or may not"
-                                    + " have the write. If it matters, repeat it after the node has restarted")));
-            pendingAcks.clear();
-            rounds.stop();
-            seeds.stop();
-            socket.close()
-                    .eventually(() -> persistence == null ? DONE : persistence.close())
-                    .onComplete(closed -> {
-                        context.forgetOwner();
-                        log.stopped();
-                        ended.handle(closed);
-                    });
-        }
-    }
-
-    /** Completes when the socket is closed, and the store is closed or has timed out. May be called from any thread. */
-    public Future<Void> ended() {
-        return ended.future();
-    }
-
-    // ---- options and listeners
-
-    /** Returns the current options, which must not be modified. May be called from any thread. */
-    public GossipNodeOptions options() {
-        return options;
-    }
-
-    /** Applies new options. Throws without changing anything if they are invalid. */
-    public Reconfiguration reconfigure(GossipNodeOptions wanted) {
-        ReconfigurationPlan change = ReconfigurationPlan.of(
-                options, wanted, engine.config().self(), socket.transport(), environment.maxHeapBytes());
-        List<String> applied = change.outcome().applied();
-        if (!applied.isEmpty()) {
-            perform(engine.handle(new Input.Reconfigured(change.config()), environment.nanoTime()));
-            options = change.options();
-            probeTimes = probeTimes(options, environment);
-            socket.setPlaintextPolicy(options.getPlain());
-            rounds.interval(options.getGossipIntervalMillis());
-            roundPulse.beat(Math.max(maxRoundGapMillis(), FIRST_LOOKUP_MILLIS)); // the first round may be pending
-            if (persistence != null) {
-                persistence.configureRejoin(options.getFanout(), gracePeriodRounds(options));
-            }
-            if (applied.contains("seedNodes") || applied.contains("seedRefreshMillis")) {
-                seeds.change(options.getSeedNodes(), options.getSeedRefreshMillis());
-            }
-        }
-        return change.outcome();
-    }
-
-    /** {@return the dead node grace period as a number of rounds} */
-    public static long gracePeriodRounds(GossipNodeOptions options) {
-        return options.getDeadNodeGraceMillis() / options.getGossipIntervalMillis();
-    }
+    // ---- the state and its listeners
 
     public MemberTable members() {
         return members;

@@ -23,12 +23,12 @@ import java.util.Set;
  * @param config the engine configuration for these options
  * @param outcome the report for the caller
  */
-public record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Reconfiguration outcome) {
+record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Reconfiguration outcome) {
     /** If these options are unset, the values that were generated at the start stay valid. */
     private static final Set<Option<?>> GENERATED = Set.of(NodeOptionTable.NODE_ID, NodeOptionTable.GENERATION);
 
     /** Plans the change, and throws if the new options are invalid. */
-    public static ReconfigurationPlan of(
+    static ReconfigurationPlan of(
             GossipNodeOptions current,
             GossipNodeOptions wanted,
             NodeIdentity self,
@@ -64,7 +64,7 @@ public record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config
     }
 
     /** Returns the outcome, or throws if one of these keys could not be set after the change. */
-    public Reconfiguration outcomeWith(Map<String, String> keyValues) {
+    Reconfiguration outcomeWith(Map<String, String> keyValues) {
         keyValues.forEach(config::requireWritable);
         return outcome;
     }

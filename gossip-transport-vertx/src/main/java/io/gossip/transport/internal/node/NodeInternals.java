@@ -9,6 +9,7 @@ import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.internal.discovery.SeedLookups;
+import io.gossip.transport.internal.driver.NodeSeeds;
 import io.gossip.transport.internal.health.NodeHealth;
 import io.gossip.transport.internal.peer.BestEffortPeerChannel;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
@@ -53,6 +54,10 @@ public final class NodeInternals {
         return node.internals;
     }
 
+    private NodeSeeds seeds() {
+        return node.runtime().seeds();
+    }
+
     /** Returns the facts with which the node started. */
     public NodeStartupInfo startup() {
         return node.startup();
@@ -65,7 +70,7 @@ public final class NodeInternals {
 
     /** Checks whether a further server of the member may listen at a host, which beyond the loopback needs a secret. */
     public Future<Void> admit(String server, String host) {
-        return node.secretRule().admit(node.driver().options(), server, host);
+        return node.secretRule().admit(node.runtime().options(), server, host);
     }
 
     /** Returns whether other machines can reach a server that listens at a host. */
@@ -85,7 +90,7 @@ public final class NodeInternals {
 
     /** Returns the faults that the node observes in itself. */
     public NodeHealth health() {
-        return node.driver().health();
+        return node.runtime().health();
     }
 
     /** Returns false once the node has begun to close, which makes its state read-only. Call it on the node's context. */
@@ -124,7 +129,7 @@ public final class NodeInternals {
 
     /** Returns the recent replies of the seed addresses, which may be read only on the node's context. */
     public SeedReplies seedReplies() {
-        return node.driver().seedReplies();
+        return seeds().replies();
     }
 
     /** Returns the visible keys of a listed member that start with a prefix. Call it on the node's context. */
@@ -173,17 +178,17 @@ public final class NodeInternals {
      */
     public Future<List<String>> retryUnresolvedSeeds() {
         return node.invoker()
-                .whileRunning(() -> Future.succeededFuture(node.driver().retryUnresolvedSeeds()));
+                .whileRunning(() -> Future.succeededFuture(seeds().refresher().retryUnresolved()));
     }
 
     /** Returns the addresses of each seed name and of the seed source; none where the last lookup failed. Call it on the node's context. */
     public List<List<GossipAddress>> seedAnswers() {
-        return node.driver().seedAnswers();
+        return seeds().refresher().answers();
     }
 
     /** Returns which lookups of the seeds have failed, and which have found no address. Call it on the node's context. */
     public SeedLookups seedLookups() {
-        return node.driver().seedLookups();
+        return seeds().refresher().lookups();
     }
 
     /**
@@ -191,12 +196,12 @@ public final class NodeInternals {
      * forged. Call it on the node's context.
      */
     public List<GossipAddress> seedsWithOtherSecret() {
-        return node.driver().seedsWithOtherSecret();
+        return seeds().withOtherSecret();
     }
 
     /** Returns whether the first lookup of the seeds has ended, successfully or not. */
     public boolean hasLookedUpSeeds() {
-        return node.driver().firstSeedLookup().isComplete();
+        return seeds().hasLookedUp();
     }
 
     /**
@@ -205,7 +210,7 @@ public final class NodeInternals {
      * @return completes when that lookup has ended, successfully or not; fails if the node is closed
      */
     public Future<Void> refreshSeeds() {
-        return node.invoker().whileRunning(node.driver()::refreshSeeds);
+        return node.invoker().whileRunning(seeds().refresher()::refresh);
     }
 
     /**
@@ -224,12 +229,13 @@ public final class NodeInternals {
      * @return false also if the port does not respond at once; fails if the node is closed
      */
     public Future<Boolean> hasSuccessor(NodeIdentity member) {
-        return node.invoker().whileRunning(() -> node.driver().hasSuccessor(member));
+        return node.invoker()
+                .whileRunning(() -> node.runtime().liveness().prober().hasSuccessor(member));
     }
 
     /** Registers the node's participation in the Raft group. The node leaves the group before it leaves the cluster. */
     public void registerGroup(GroupPart part) {
-        node.shutdown().registerGroup(part);
+        node.runtime().shutdown().registerGroup(part);
     }
 
     /**
@@ -238,7 +244,7 @@ public final class NodeInternals {
      * the group is left.
      */
     public void beforeClose(Consumer<Boolean> onBegin, Supplier<Future<Void>> step) {
-        node.shutdown().beforeClose(onBegin, step);
+        node.runtime().shutdown().beforeClose(onBegin, step);
     }
 
     /** Returns this node's object for a key, and creates it at the first call. */

@@ -29,7 +29,7 @@ import io.gossip.transport.internal.discovery.RetryingHostResolver;
 import io.gossip.transport.internal.discovery.SameHostDiscovery;
 import io.gossip.transport.internal.driver.EngineConfigFactory;
 import io.gossip.transport.internal.driver.EngineDriver;
-import io.gossip.transport.internal.driver.NodeShutdown;
+import io.gossip.transport.internal.driver.NodeRuntime;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -286,7 +286,7 @@ public final class NodeStarter {
         }
         mergePlan.records().forEach(writer::add);
         RejoinPeerTracker peers = new RejoinPeerTracker(
-                members, options.getFanout(), EngineDriver.gracePeriodRounds(options), persisted.peers());
+                members, options.getFanout(), EngineConfigFactory.gracePeriodRounds(options), persisted.peers());
         if (directory != null) {
             // Not options.hasSeeds(): a copy whose only seed node is itself belongs to another cluster too.
             boolean hasSeeds = seedPoller != null || !options.getSeedNodes().isEmpty();
@@ -416,28 +416,18 @@ public final class NodeStarter {
                 options.getSeedRefreshMillis());
         seeds.watch(found -> addresses.recheck(
                 engine.config().self().gossipAddress(), found, warning -> logger.log(Level.WARNING, warning)));
-        EngineDriver driver = new EngineDriver(
-                context,
-                options,
-                engine,
-                members,
-                socket,
-                seeds,
-                addresses.localRange(),
-                random.split(),
-                memory,
-                port,
-                addresses.isFromRoutes(),
-                logger);
+        NodeRuntime runtime = new NodeRuntime(
+                context, options, engine, members, socket, seeds, addresses, random.split(), memory, port, logger);
+        EngineDriver driver = runtime.driver();
+        Future<Void> ended = runtime.shutdown().ended();
         if (port != null) {
-            driver.ended().onComplete(ended -> port.close());
+            ended.onComplete(outcome -> port.close());
         }
         NodeStartupInfo startup = startupInfo(engine.config().self(), socket.address(), port);
-        NodeContextInvoker invoker = new NodeContextInvoker(context, driver::isRunning, driver.ended());
-        NodeShutdown shutdown = new NodeShutdown(driver, invoker);
-        RunningNode node = new RunningNode(
-                context, invoker, startup, secretRule, directory, socket, memory, port, driver, shutdown);
-        if (!context.closeWithOwner(shutdown::close)) {
+        NodeContextInvoker invoker = new NodeContextInvoker(context, driver::isRunning, ended);
+        RunningNode node =
+                new RunningNode(context, invoker, startup, secretRule, directory, socket, memory, port, runtime);
+        if (!context.closeWithOwner(runtime.shutdown()::close)) {
             throw new IllegalStateException(
                     "Cannot start the gossip node, because Vert.x is closed or the calling verticle was undeployed."
                             + " Unless the application is shutting down, start the node from a running verticle or Vert.x instance");
@@ -450,7 +440,7 @@ public final class NodeStarter {
                         Level.INFO,
                         "Using the slower Java implementation of zstd, because the native one cannot be loaded: "
                                 + reason));
-        driver.begin(addressHints.isClusterManager());
+        runtime.begin(addressHints.isClusterManager());
         if (port != null && !options.isLifeLine()) { // otherwise the crash detector announces it
             driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));
         }
@@ -461,7 +451,7 @@ public final class NodeStarter {
         });
         if (!addressHints.isClusterManager()) {
             logger.log(Level.INFO, startup.logLine());
-            new SameHostDiscovery(context.vertxContext(), startup, members, node::gossip, driver.ended()).start();
+            new SameHostDiscovery(context.vertxContext(), startup, members, node::gossip, ended).start();
         }
         if (transport.hasTcp()) {
             warnAbout(startup);

@@ -5,7 +5,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.Input;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.driver.EngineDriver;
-import io.gossip.transport.internal.driver.NodeShutdown;
+import io.gossip.transport.internal.driver.NodeRuntime;
 import io.gossip.transport.internal.peer.PeerPortConnectionManager;
 import io.gossip.transport.internal.persistence.DirectoryStore;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
@@ -34,15 +34,18 @@ public record RunningNode(
         SocketReopenSupervisor socket,
         @Nullable NodeStateRecorder persistence,
         @Nullable PeerPortConnectionManager port,
-        EngineDriver driver,
-        NodeShutdown shutdown) {
+        NodeRuntime runtime) {
+    public EngineDriver driver() {
+        return runtime.driver();
+    }
+
     /** Runs a function with access to the cluster state. May be called from any thread. */
     public <T> Future<T> withState(Function<? super ClusterAccess, ? extends T> function) {
-        return context.call(() -> driver.withState(Map.of(), function));
+        return context.call(() -> driver().withState(Map.of(), function));
     }
 
     /** Starts a handshake with an address. May be called from any thread. */
     public Future<Void> gossip(GossipAddress target) {
-        return invoker.whileRunning(() -> driver.handle(new Input.GossipRequested(target)));
+        return invoker.whileRunning(() -> driver().handle(new Input.GossipRequested(target)));
     }
 }
