@@ -146,7 +146,7 @@ class DedicatedEventLoopIT {
             member.manager().nodeListener(onAdded(id -> called.accept("member")));
             node.changeHandler(events -> called.accept("change"))
                     .liveNodesHandler(live -> called.accept("live"))
-                    .roundHandler(time -> called.accept("round"));
+                    .observeRounds(time -> called.accept("round"));
             return node.observe(first -> called.accept("first"), events -> called.accept("changes"))
                     .compose(observing -> node.subscribe("colour", (key, value, owner) -> called.accept("key")));
         }));

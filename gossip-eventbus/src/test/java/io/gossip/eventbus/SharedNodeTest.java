@@ -72,9 +72,9 @@ class SharedNodeTest {
     }
 
     @Test
-    void metersDoNotReplaceTheRoundHandlerOfTheApplication() throws InterruptedException {
+    void metersDoNotReplaceTheRoundObserverOfTheApplication() throws InterruptedException {
         Semaphore rounds = new Semaphore(0);
-        node.roundHandler(duration -> rounds.release());
+        node.observeRounds(duration -> rounds.release());
 
         String deployment = deploy(new GossipVerticle(options(), node).meterRegistry(new SimpleMeterRegistry()));
         rounds.drainPermits();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,11 +98,21 @@ abstract class ClusterContract {
     void rejectsMemberOfAnotherCluster() {
         GossipNode a = fixture.start("a");
         CountDownLatch noticed = new CountDownLatch(1);
-        a.noticeHandler(notice -> noticed.countDown());
+        Logger logger = Logger.getLogger(GossipNode.class.getName());
+        logger.setFilter(record -> {
+            if (record.getMessage().contains("belongs to cluster 'elsewhere'")) {
+                noticed.countDown();
+            }
+            return true;
+        });
         GossipNode outsider = fixture.start(fixture.options("stranger", a).setClusterId("elsewhere"));
         GossipNode b = fixture.start("b", a);
-        fixture.untilAllSeeAll(a, b);
-        Waiting.until(fixture.vertx, () -> Future.succeededFuture(noticed.getCount() == 0));
+        try {
+            fixture.untilAllSeeAll(a, b);
+            Waiting.until(fixture.vertx, () -> Future.succeededFuture(noticed.getCount() == 0));
+        } finally {
+            logger.setFilter(null);
+        }
         Waiting.until(fixture.vertx, () -> outsider.stats().map(stats -> stats.badClusters() > 2));
         assertThat(Waiting.result(outsider.liveNodes())).containsExactly(outsider.self());
         assertThat(Waiting.result(a.snapshot()).members()).hasSize(2);

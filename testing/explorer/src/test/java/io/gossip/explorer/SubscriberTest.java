@@ -114,7 +114,7 @@ class SubscriberTest {
             simulation.await(member.ready());
             GossipNode node = Objects.requireNonNull(member.node());
             List<Duration> rounds = new ArrayList<>();
-            simulation.await(member.call(vertx -> Future.succeededFuture(node.roundHandler(rounds::add))));
+            simulation.await(member.call(vertx -> Future.succeededFuture(node.observeRounds(rounds::add))));
 
             member.stallApplication().endAfter(Duration.ofSeconds(30));
             simulation.sleep(Duration.ofSeconds(31));

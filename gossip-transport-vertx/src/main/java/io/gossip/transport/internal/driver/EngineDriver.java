@@ -15,8 +15,8 @@ import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.transport.internal.environment.Environment;
-import io.gossip.transport.internal.event.ApplicationListenerDispatcher;
 import io.gossip.transport.internal.event.NodeActivityLogger;
+import io.gossip.transport.internal.event.NodeEvents;
 import io.gossip.transport.internal.health.NodeHealth;
 import io.gossip.transport.internal.logging.RateLimitedLog;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -68,7 +68,7 @@ public final class EngineDriver {
     private final Logger logger;
     private final RateLimitedLog rateLimitedLog;
     private final NodeActivityLogger log;
-    private final ApplicationListenerDispatcher listeners;
+    private final NodeEvents listeners;
     private final CancellableTimerGroup timers;
     private final Map<Long, Promise<Set<NodeIdentity>>> pendingAcks = new HashMap<>();
     private Phase phase = Phase.RUNNING;
@@ -106,7 +106,7 @@ public final class EngineDriver {
         this.afterListeners = afterListeners;
         this.logger = logger;
         this.rateLimitedLog = new RateLimitedLog(logger, environment::nanoTime, LOG_PERIOD_NANOS);
-        this.listeners = new ApplicationListenerDispatcher(rateLimitedLog);
+        this.listeners = new NodeEvents(rateLimitedLog);
         this.timers = new CancellableTimerGroup(context);
         this.log = new NodeActivityLogger(
                 VertxAwareLoggerFactory.of(NodeActivityLogger.class),
@@ -281,12 +281,12 @@ public final class EngineDriver {
         if (!events.isEmpty()) {
             tableChanged(events);
         }
-        listeners.refillsMayHaveEnded();
+        listeners.refills.publish(NodeEvents.Signal.RAISED);
     }
 
     void tableChanged(List<MemberEvent> events) {
         beforeListeners.accept(events);
-        listeners.membersChanged(events);
+        listeners.members.publish(events);
     }
 
     private void changed(List<ClusterEvent> changes) {
@@ -300,7 +300,7 @@ public final class EngineDriver {
             return; // already handled
         }
         if (effect instanceof Effect.LiveNodesChanged changed) {
-            listeners.liveNodesChanged(changed.liveNodes());
+            listeners.liveNodes.publish(changed.liveNodes());
         } else if (effect instanceof Effect.Tunnel copy) {
             Objects.requireNonNull(tunnel).send(copy.target(), copy.port(), copy.datagram());
         } else if (effect instanceof Effect.WakeLater later) {
@@ -311,7 +311,7 @@ public final class EngineDriver {
                 waiting.complete(settled.missing());
             }
         } else if (effect instanceof Effect.CatchUpSuggested) {
-            listeners.catchUpSuggested();
+            listeners.catchUp.publish(NodeEvents.Signal.RAISED);
         } else if (effect instanceof Effect.Refused refused) {
             rateLimitedLog.log(Level.WARNING, refused.malformed().error(), () -> NodeActivityLogger.text(refused));
         } else if (effect instanceof Effect.Notice notice) {
@@ -319,7 +319,6 @@ public final class EngineDriver {
             if (notice.kind() == Effect.Notice.Kind.SUPERSEDED) {
                 withState(Map.of(), ClusterAccess::stats).onSuccess(stats -> health.setDisplaced(stats.superseded()));
             }
-            listeners.noticed(notice);
         } else {
             throw new AssertionError("unhandled effect: " + effect);
         }
@@ -366,12 +365,12 @@ public final class EngineDriver {
     public Future<Void> observeMembers(Consumer<List<MemberEvent>> reader) {
         return withState(Map.of(), ClusterAccess::snapshot).map(snapshot -> {
             reader.accept(members.apply(snapshot, environment.nanoTime()));
-            listeners.observeMembers(reader::accept);
+            listeners.members.observe(reader::accept);
             return null;
         });
     }
 
-    public ApplicationListenerDispatcher listeners() {
+    public NodeEvents listeners() {
         return listeners;
     }
 

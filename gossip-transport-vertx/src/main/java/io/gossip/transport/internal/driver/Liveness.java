@@ -11,6 +11,7 @@ import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.internal.table.Pause;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.environment.Environment;
+import io.gossip.transport.internal.event.NodeEvents;
 import io.gossip.transport.internal.liveness.ProbeTimes;
 import io.gossip.transport.internal.liveness.Prober;
 import io.gossip.transport.internal.liveness.TcpConnectionCrashDetector;
@@ -155,7 +156,7 @@ public final class Liveness {
                 };
                 logger.log(Level.INFO, "Member " + ErrorTextSanitizer.oneLine(member.toString()) + change);
                 driver.tableChanged(events);
-                driver.listeners().pauseChanged();
+                driver.listeners().pauses.publish(NodeEvents.Signal.RAISED);
             }
         }
 

@@ -10,6 +10,7 @@ import io.gossip.transport.internal.liveness.Prober;
 import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.timer.GossipRoundScheduler;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
+import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,7 @@ final class Rounds {
         if (address.state() != AddressWatch.State.PRESENT) {
             address.check();
         }
-        driver.listeners().roundDone(driver.nanoTime() - startNanos);
+        driver.listeners().rounds.publish(Duration.ofNanos(driver.nanoTime() - startNanos));
     }
 
     private long maxGapMillis() {

@@ -114,12 +114,12 @@ public final class NodeInternals {
 
     /** Calls an observer on the node's context when the pause of a member has changed. Returns the action that removes it. */
     public Runnable observePauses(Runnable observer) {
-        return node.driver().listeners().observePauses(observer);
+        return node.driver().listeners().pauses.observe(raised -> observer.run());
     }
 
     /** Calls an observer on the node's context after each datagram and round, which may have ended a refill. Returns the action that removes it. */
     public Runnable observeRefills(Runnable observer) {
-        return node.driver().listeners().observeRefills(observer);
+        return node.driver().listeners().refills.observe(raised -> observer.run());
     }
 
     /** Returns the node's member table, which may be read only on the node's context. */
