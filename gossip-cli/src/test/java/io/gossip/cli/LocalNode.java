@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cli;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
@@ -128,7 +129,7 @@ public final class LocalNode {
     /** Waits until a peer has rejected this member's cluster id. */
     void awaitBadCluster() {
         GossipService service = GossipService.create(vertx, web.getAddressPrefix());
-        await("a BadCluster response", () -> await(service.status()).stats().badClusters() > 0);
+        await("a BadCluster response", () -> await(service.status()).stats().count(EngineCounter.BAD_CLUSTERS) > 0);
     }
 
     /** Waits until this node lists another as live. */

@@ -3,6 +3,7 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberState;
@@ -113,7 +114,7 @@ abstract class ClusterContract {
         } finally {
             logger.setFilter(null);
         }
-        Waiting.until(fixture.vertx, () -> outsider.stats().map(stats -> stats.badClusters() > 2));
+        Waiting.until(fixture.vertx, () -> outsider.stats().map(stats -> stats.count(EngineCounter.BAD_CLUSTERS) > 2));
         assertThat(Waiting.result(outsider.liveNodes())).containsExactly(outsider.self());
         assertThat(Waiting.result(a.snapshot()).members()).hasSize(2);
     }

@@ -22,7 +22,6 @@ import io.gossip.core.state.VersionedValue;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -239,11 +238,6 @@ final class CallScopedClusterAccess implements ClusterAccess, Copies.Source, Hea
     @Override
     public EngineStats stats() {
         return statsFactory.stats();
-    }
-
-    @Override
-    public Map<EngineCounter, Long> counters() {
-        return statsFactory.counters();
     }
 
     @Override

@@ -2,7 +2,7 @@
 package io.gossip.core.engine;
 
 /**
- * The events that an engine counts from its start. {@link ClusterAccess#counters} returns their totals. Later releases may
+ * The events that an engine counts from its start. {@link EngineStats#count} returns their totals. Later releases may
  * add constants, so a {@code switch} over them needs a {@code default}.
  */
 public enum EngineCounter {

@@ -6,7 +6,6 @@ import io.gossip.core.internal.membership.MemberAdmissionPolicy;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.MemberLivenessEvaluator;
 import io.gossip.core.internal.membership.TrackedMember;
-import java.util.Map;
 
 /**
  * Creates snapshots of the engine's counters and gauges. This takes one pass over the members, so it is done on demand.
@@ -26,10 +25,6 @@ final class EngineStatsSnapshotFactory {
         this.admission = admission;
         this.liveness = liveness;
         this.counters = counters;
-    }
-
-    Map<EngineCounter, Long> counters() {
-        return counters.totals();
     }
 
     EngineStats stats() {

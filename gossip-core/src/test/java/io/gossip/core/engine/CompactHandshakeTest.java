@@ -135,7 +135,8 @@ class CompactHandshakeTest {
             }
         }
         assertThat(asked.values().stream().mapToInt(count -> count).sum()).isEqualTo(1_000);
-        assertThat(node.with(ClusterAccess::stats).digestsPartial()).isPositive();
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.DIGESTS_PARTIAL))
+                .isPositive();
     }
 
     /** Returns a member that has learned this many members from its seed node, after one more round. */
@@ -270,11 +271,12 @@ class CompactHandshakeTest {
         cluster.run(Duration.ofSeconds(8));
         Node late = start("late", 1, 4);
         cluster.run(Duration.ofSeconds(4));
-        long sent = late.with(ClusterAccess::stats).deltaEntriesSent();
+        long sent = late.with(ClusterAccess::stats).count(EngineCounter.DELTA_ENTRIES_SENT);
 
         assertThat(idleDigests()).anyMatch(digest -> digest.size() > 0);
         assertThat(late.valueOf(dead, "id")).isEqualTo("n3");
-        assertThat(late.with(ClusterAccess::stats).deltaEntriesSent()).isEqualTo(sent);
+        assertThat(late.with(ClusterAccess::stats).count(EngineCounter.DELTA_ENTRIES_SENT))
+                .isEqualTo(sent);
     }
 
     @Test
@@ -287,7 +289,8 @@ class CompactHandshakeTest {
         Node node = nodes.get(0);
         assertThat(versionsOfSyns(node, 6)).contains(0);
         assertThat(node.effects).noneMatch(Effect.Notice.class::isInstance);
-        assertThat(node.with(ClusterAccess::stats).digestsPartial()).isZero();
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.DIGESTS_PARTIAL))
+                .isZero();
     }
 
     @Test

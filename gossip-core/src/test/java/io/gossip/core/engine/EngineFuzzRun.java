@@ -224,25 +224,25 @@ final class EngineFuzzRun {
                 .isLessThanOrEqualTo(MAX_STATE_BYTES + 300_000); // external states are not limited
         assertThat(LongStream.of(
                         stats.rounds(),
-                        stats.badClusters(),
-                        stats.membersCapped(),
-                        stats.deltaEntriesSent(),
-                        stats.deltaEntriesApplied(),
-                        stats.nodeDeltasRejected(),
-                        stats.nodeDeltasIgnored(),
-                        stats.stateCapped(),
-                        stats.resets(),
+                        stats.count(EngineCounter.BAD_CLUSTERS),
+                        stats.count(EngineCounter.MEMBERS_CAPPED),
+                        stats.count(EngineCounter.DELTA_ENTRIES_SENT),
+                        stats.count(EngineCounter.DELTA_ENTRIES_APPLIED),
+                        stats.count(EngineCounter.NODE_DELTAS_REJECTED),
+                        stats.count(EngineCounter.NODE_DELTAS_IGNORED),
+                        stats.count(EngineCounter.STATE_CAPPED),
+                        stats.count(EngineCounter.RESETS),
                         stats.digestBytes(),
-                        stats.digestsPartial(),
+                        stats.count(EngineCounter.DIGESTS_PARTIAL),
                         stats.keys(),
                         stats.stateBytes(),
-                        stats.repliesLimited(),
-                        stats.heartbeatJumps(),
-                        stats.implausibleClaims(),
-                        stats.oversizedNodeIds(),
-                        stats.noticesWithheld(),
-                        stats.renumberings(),
-                        stats.harmfulKeysHeld()))
+                        stats.count(EngineCounter.REPLIES_LIMITED),
+                        stats.count(EngineCounter.HEARTBEAT_JUMPS),
+                        stats.count(EngineCounter.IMPLAUSIBLE_CLAIMS),
+                        stats.count(EngineCounter.OVERSIZED_NODE_IDS),
+                        stats.count(EngineCounter.NOTICES_WITHHELD),
+                        stats.count(EngineCounter.RENUMBERINGS),
+                        stats.count(EngineCounter.HARMFUL_KEYS_HELD)))
                 .allMatch(counter -> counter >= 0);
     }
 }

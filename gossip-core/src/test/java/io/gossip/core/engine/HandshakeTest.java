@@ -92,7 +92,8 @@ class HandshakeTest {
 
         assertThat(peer.last(Message.BadCluster.class)).isNotNull();
         assertThat(node.snapshot().members()).hasSize(1);
-        assertThat(node.with(ClusterAccess::stats).badClusters()).isEqualTo(1);
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.BAD_CLUSTERS))
+                .isEqualTo(1);
         assertThat(node.effects)
                 .anyMatch(e -> e instanceof Effect.Notice n && n.text().contains("'other'"));
     }

@@ -69,7 +69,8 @@ class LimitsTest {
         long bytes = sender.inbox.stream().mapToLong(d -> d.length).sum();
         assertThat(bytes).isLessThan((long) (1.6 * 1024 * 1024));
         assertThat(sender.inbox.size()).isGreaterThan(20);
-        assertThat(node.with(ClusterAccess::stats).repliesLimited()).isPositive();
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.REPLIES_LIMITED))
+                .isPositive();
 
         VirtualCluster.Node late = cluster.start("b", 2, 1);
         cluster.runUntil(
@@ -102,7 +103,8 @@ class LimitsTest {
         }
 
         assertThat(sender.inbox).hasSizeGreaterThanOrEqualTo(5);
-        assertThat(node.with(ClusterAccess::stats).repliesLimited()).isZero();
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.REPLIES_LIMITED))
+                .isZero();
     }
 
     private final java.util.Random random = new java.util.Random(5);
@@ -143,7 +145,8 @@ class LimitsTest {
         assertThat(IntStream.range(0, syn.digest().size())
                         .mapToObj(i -> syn.digest().identity(i).nodeId()))
                 .contains("a");
-        assertThat(node.with(ClusterAccess::stats).digestsPartial()).isPositive();
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.DIGESTS_PARTIAL))
+                .isPositive();
         assertThat(node.effects)
                 .anyMatch(e -> e instanceof Effect.Notice n && n.kind() == Effect.Notice.Kind.DIGEST_SIZE);
     }
@@ -159,6 +162,7 @@ class LimitsTest {
                         .toArray(NodeDigest[]::new));
 
         assertThat(node.snapshot().members()).hasSize(10);
-        assertThat(node.with(ClusterAccess::stats).membersCapped()).isEqualTo(91);
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.MEMBERS_CAPPED))
+                .isEqualTo(91);
     }
 }

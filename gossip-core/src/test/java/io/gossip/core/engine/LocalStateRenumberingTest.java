@@ -56,7 +56,7 @@ class LocalStateRenumberingTest {
         assertThat(node.effects)
                 .filteredOn(e -> e instanceof Effect.Notice n && n.kind() == Effect.Notice.Kind.IMPLAUSIBLE_CLAIM)
                 .hasSize(1);
-        assertThat(stats().oversizedNodeIds()).isEqualTo(1);
+        assertThat(stats().count(EngineCounter.OVERSIZED_NODE_IDS)).isEqualTo(1);
     }
 
     @Test
@@ -67,11 +67,11 @@ class LocalStateRenumberingTest {
         claim(peer, own().heartbeat() + 10 + GAP, 0, 1 + GAP + 1);
         assertThat(own().maxVersion()).isEqualTo(1);
         assertThat(own().heartbeat()).isLessThan(100);
-        assertThat(stats().implausibleClaims()).isEqualTo(4);
+        assertThat(stats().count(EngineCounter.IMPLAUSIBLE_CLAIMS)).isEqualTo(4);
 
         claim(peer, 0, 0, 1 + GAP);
         assertThat(own().lastGcVersion()).isEqualTo(1 + GAP + STEP);
-        assertThat(stats().implausibleClaims()).isEqualTo(4);
+        assertThat(stats().count(EngineCounter.IMPLAUSIBLE_CLAIMS)).isEqualTo(4);
     }
 
     @Test
@@ -83,11 +83,11 @@ class LocalStateRenumberingTest {
             cluster.run(Duration.ofSeconds(1).minusMillis(2));
             beatAndClaim(peer, 10 + second, 10_000_000);
         }
-        assertThat(stats().renumberings()).isEqualTo(1);
+        assertThat(stats().count(EngineCounter.RENUMBERINGS)).isEqualTo(1);
 
         cluster.run(Duration.ofSeconds(1));
         beatAndClaim(peer, 100, 10_000_000);
-        assertThat(stats().renumberings()).isEqualTo(2);
+        assertThat(stats().count(EngineCounter.RENUMBERINGS)).isEqualTo(2);
     }
 
     @Test
@@ -98,7 +98,8 @@ class LocalStateRenumberingTest {
         VirtualCluster.ScriptedPeer seed = cluster.scriptedPeer(9);
         VirtualCluster.Node seeded = cluster.start("b", 2, 9);
         seed.syn(seeded, new NodeDigest(seeded.identity(), 0, 0, 100));
-        assertThat(seeded.with(ClusterAccess::stats).renumberings()).isEqualTo(1);
+        assertThat(seeded.with(ClusterAccess::stats).count(EngineCounter.RENUMBERINGS))
+                .isEqualTo(1);
     }
 
     private void claim(VirtualCluster.ScriptedPeer who, long heartbeat, long lastGc, long max) {

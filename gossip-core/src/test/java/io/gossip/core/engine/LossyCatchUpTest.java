@@ -289,7 +289,8 @@ class LossyCatchUpTest {
         node.handle(new Input.GossipRequested(peer.address));
         peer.send(node, truncatedAnswer(peer, 1));
         cluster.run(Duration.ofMinutes(1));
-        assertThat(node.with(ClusterAccess::stats).deltaEntriesApplied()).isEqualTo(1);
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.DELTA_ENTRIES_APPLIED))
+                .isEqualTo(1);
         return requests(node);
     }
 

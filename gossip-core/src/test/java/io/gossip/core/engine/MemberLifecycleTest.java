@@ -212,7 +212,8 @@ class MemberLifecycleTest {
                         && a.live().contains("b"),
                 Duration.ofSeconds(10));
 
-        assertThat(second.with(ClusterAccess::stats).renumberings()).isEqualTo(1);
+        assertThat(second.with(ClusterAccess::stats).count(EngineCounter.RENUMBERINGS))
+                .isEqualTo(1);
         assertThat(a.with(x -> x.node(second.identity())).orElseThrow().lastGcVersion())
                 .isGreaterThan(1 << 20);
     }

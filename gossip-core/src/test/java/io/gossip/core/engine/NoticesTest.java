@@ -35,8 +35,8 @@ class NoticesTest {
         }
 
         EngineStats stats = node.with(ClusterAccess::stats);
-        assertThat(stats.stateCapped()).isEqualTo(5);
-        assertThat(stats.nodeDeltasIgnored()).isZero();
+        assertThat(stats.count(EngineCounter.STATE_CAPPED)).isEqualTo(5);
+        assertThat(stats.count(EngineCounter.NODE_DELTAS_IGNORED)).isZero();
         Map<EngineCounter, Long> counters = node.with(ClusterAccess::counters);
         assertThat(counters)
                 .containsOnlyKeys(EngineCounter.values())
@@ -105,8 +105,8 @@ class NoticesTest {
         }
 
         EngineStats stats = node.with(ClusterAccess::stats);
-        assertThat(stats.deltaEntriesApplied()).isEqualTo(40);
-        assertThat(stats.stateCapped()).isZero();
+        assertThat(stats.count(EngineCounter.DELTA_ENTRIES_APPLIED)).isEqualTo(40);
+        assertThat(stats.count(EngineCounter.STATE_CAPPED)).isZero();
     }
 
     @Test
@@ -119,7 +119,8 @@ class NoticesTest {
         assertThat(notices(node, Effect.Notice.Kind.BAD_CLUSTER)).hasSize(5);
         assertThat(notices(node, Effect.Notice.Kind.BAD_CLUSTER).get(3)).doesNotContain("only counted");
         assertThat(notices(node, Effect.Notice.Kind.BAD_CLUSTER).get(4)).contains("only counted");
-        assertThat(node.with(ClusterAccess::stats).noticesWithheld()).isEqualTo(295);
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.NOTICES_WITHHELD))
+                .isEqualTo(295);
 
         cluster.run(Duration.ofSeconds(61));
         sendSynOfOtherCluster(node, 500);
@@ -156,7 +157,8 @@ class NoticesTest {
                 .filter(e -> e instanceof ClusterEvent.MemberJoined)
                 .count();
         assertThat(joined).isBetween(10L + 4 * 20 - 5, 10L + 20 + 4 * 20 + 5);
-        assertThat(node.with(ClusterAccess::stats).membersCapped()).isGreaterThan(1_000);
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.MEMBERS_CAPPED))
+                .isGreaterThan(1_000);
     }
 
     private void sendSynOfOtherCluster(VirtualCluster.Node node, int port) {

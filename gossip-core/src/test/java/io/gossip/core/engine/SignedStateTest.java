@@ -365,6 +365,7 @@ final class SignedStateTest {
             cluster.links((from, to) -> true);
             cluster.runUntil(() -> keys(reader, owner).equals(keys(owner, owner)), A_WHILE);
         }
-        assertThat(reader.with(ClusterAccess::stats).resets()).isPositive();
+        assertThat(reader.with(ClusterAccess::stats).count(EngineCounter.RESETS))
+                .isPositive();
     }
 }

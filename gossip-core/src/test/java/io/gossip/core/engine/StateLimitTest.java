@@ -122,7 +122,7 @@ class StateLimitTest {
         writer.with(a -> a.delete("k0"));
 
         awaitCopy(reader, writer);
-        assertThat(stats(reader).stateCapped()).isZero();
+        assertThat(stats(reader).count(EngineCounter.STATE_CAPPED)).isZero();
     }
 
     @ParameterizedTest
@@ -148,7 +148,7 @@ class StateLimitTest {
         assertThat(copy(node, first).entries()).isEmpty();
         assertThat(node.valueOf(second, "k39")).isNotNull();
         assertThat(stateOf(node, first)).isEqualTo(MemberState.LEFT);
-        assertThat(stats(node).evictions()).isEqualTo(1);
+        assertThat(stats(node).count(EngineCounter.EVICTIONS)).isEqualTo(1);
         assertThat(node.events).contains(new ClusterEvent.KeysChanged(first.identity(), true, 0, 0, List.of()));
 
         Node joiner = start(4, LARGE_LIMIT, 1);
@@ -169,7 +169,7 @@ class StateLimitTest {
         awaitCopy(node, large);
         awaitCopy(node, small);
         cluster.run(Duration.ofSeconds(3));
-        assertThat(stats(node).evictions()).isZero();
+        assertThat(stats(node).count(EngineCounter.EVICTIONS)).isZero();
 
         large.stop();
         await(() -> node.live().size() == 2);
@@ -198,10 +198,10 @@ class StateLimitTest {
         awaitCopy(joiner, holder);
         await(() -> stateOf(joiner, departed) == MemberState.LEFT);
         cluster.run(Duration.ofSeconds(1));
-        long sent = stats(holder).deltaEntriesSent();
+        long sent = stats(holder).count(EngineCounter.DELTA_ENTRIES_SENT);
         cluster.run(Duration.ofSeconds(5));
 
-        assertThat(stats(holder).deltaEntriesSent()).isEqualTo(sent);
+        assertThat(stats(holder).count(EngineCounter.DELTA_ENTRIES_SENT)).isEqualTo(sent);
         assertThat(copy(joiner, departed).entries()).isEmpty();
     }
 
@@ -247,7 +247,7 @@ class StateLimitTest {
                 .findFirst()
                 .orElseThrow();
         relay.ack(node, new NodeDelta(owner.identity(), 0, late.version() - 1, List.of(late), late.version()));
-        assertThat(stats(node).evictions()).isPositive();
+        assertThat(stats(node).count(EngineCounter.EVICTIONS)).isPositive();
 
         assertThat(unconfirmed(owner)).contains("n1");
     }
@@ -279,7 +279,7 @@ class StateLimitTest {
         fill(node, "k", 103);
         place.syn(node, VirtualCluster.entry(skipped, 1));
         place.ack(node, new NodeDelta(skipped, 0, 0, tooLarge, 1));
-        assertThat(stats(node).evictions()).isPositive();
+        assertThat(stats(node).count(EngineCounter.EVICTIONS)).isPositive();
         place.inbox.clear();
 
         if (readsAhead) {
@@ -373,7 +373,7 @@ class StateLimitTest {
         writer.with(a -> a.delete("k199"));
         await(() -> copy(reader, writer).lastGcVersion() == copy(writer, writer).maxVersion());
 
-        assertThat(stats(reader).resets()).isZero();
+        assertThat(stats(reader).count(EngineCounter.RESETS)).isZero();
         assertThat(reader.valueOf(writer, "expires")).isNull();
         assertThat(reader.valueOf(writer, CONSUMER)).isEqualTo("1");
     }
@@ -419,7 +419,7 @@ class StateLimitTest {
                     node, new NodeDelta(peer.identity("peer", 1), 0, version + 1, List.of(release, data), version + 3));
         }
 
-        assertThat(stats(node).stateCapped()).isPositive();
+        assertThat(stats(node).count(EngineCounter.STATE_CAPPED)).isPositive();
         assertThat(stats(node).stateBytes()).isLessThan(LIMIT + filler.length());
     }
 

@@ -361,7 +361,8 @@ class UnverifiedSenderTest {
         peer.ack(node, set(node.identity(), "k", "forged", 99));
 
         assertThat(node.valueOf(node, "k")).isEqualTo("true");
-        assertThat(node.with(ClusterAccess::stats).nodeDeltasIgnored()).isEqualTo(1);
+        assertThat(node.with(ClusterAccess::stats).count(EngineCounter.NODE_DELTAS_IGNORED))
+                .isEqualTo(1);
     }
 
     @Test

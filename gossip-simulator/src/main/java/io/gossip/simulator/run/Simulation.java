@@ -2,6 +2,7 @@
 package io.gossip.simulator.run;
 
 import io.gossip.core.engine.ClusterAccess;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.simulator.internal.law.LawBook;
@@ -175,9 +176,9 @@ public final class Simulation {
         for (SimulatedMember member : cluster.members) {
             if (member.isRunning()) {
                 EngineStats stats = Objects.requireNonNull(cluster.with(member, ClusterAccess::stats));
-                resets += stats.resets();
-                renumberings += stats.renumberings();
-                partial += stats.digestsPartial();
+                resets += stats.count(EngineCounter.RESETS);
+                renumberings += stats.count(EngineCounter.RENUMBERINGS);
+                partial += stats.count(EngineCounter.DIGESTS_PARTIAL);
                 digestBytes = Math.max(digestBytes, stats.digestBytes());
                 stateBytes = Math.max(stateBytes, stats.stateBytes());
             }

@@ -4,6 +4,7 @@ package io.gossip.interop;
 import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.testkit.Waiting;
 import java.time.Duration;
@@ -86,9 +87,12 @@ class ConvergenceTest {
 
         // The Java member rejects the foreign Rust member, and the Rust member rejects the foreign Java member.
         Waiting.untilPasses(
-                TIMEOUT, () -> assertThat(java.stats().badClusters()).isGreaterThan(5));
+                TIMEOUT,
+                () -> assertThat(java.stats().count(EngineCounter.BAD_CLUSTERS)).isGreaterThan(5));
         Waiting.untilPasses(
-                TIMEOUT, () -> assertThat(foreignJava.stats().badClusters()).isGreaterThan(5));
+                TIMEOUT,
+                () -> assertThat(foreignJava.stats().count(EngineCounter.BAD_CLUSTERS))
+                        .isGreaterThan(5));
         for (RunningMember alone : List.of(foreignRust, foreignJava)) {
             assertThat(alone.view().members()).containsOnlyKeys(alone.identity());
         }

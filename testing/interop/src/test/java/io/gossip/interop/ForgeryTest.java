@@ -3,6 +3,7 @@ package io.gossip.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.message.Message;
@@ -71,10 +72,10 @@ class ForgeryTest {
         VirtualMember rustWitness = network.rust(steady("r2", variant));
         Sender sender = new Sender(Forger.UNVERIFIED_SENDER, variant, network, java);
 
-        long ignored = java.stats().nodeDeltasIgnored();
+        long ignored = java.stats().count(EngineCounter.NODE_DELTAS_IGNORED);
         sender.ack(resetOf(rust.identity()));
 
-        assertThat(java.stats().nodeDeltasIgnored()).isGreaterThan(ignored);
+        assertThat(java.stats().count(EngineCounter.NODE_DELTAS_IGNORED)).isGreaterThan(ignored);
 
         sender.assertOthersStayLive(WATCHED_ROUNDS);
         for (VirtualMember reader : List.of(java, rust, rustWitness)) {

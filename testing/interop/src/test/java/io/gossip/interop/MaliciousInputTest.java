@@ -5,6 +5,7 @@ import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.reconcile.NodeDigest;
@@ -59,7 +60,9 @@ class MaliciousInputTest {
                 () -> assertThat(rust.view().valueOf(fake.identity(), "harmless"))
                         .isEqualTo("1"));
         Waiting.untilPasses(
-                TIMEOUT, () -> assertThat(java.stats().harmfulKeysHeld()).isGreaterThanOrEqualTo(2));
+                TIMEOUT,
+                () -> assertThat(java.stats().count(EngineCounter.HARMFUL_KEYS_HELD))
+                        .isGreaterThanOrEqualTo(2));
         long later = java.stats().rounds() + 10;
         Waiting.untilPasses(TIMEOUT, () -> assertThat(java.stats().rounds()).isGreaterThan(later));
         assertThat(rust.isAlive()).isTrue();
@@ -147,7 +150,9 @@ class MaliciousInputTest {
         java.fill("k", 100, 2_000);
         floodWithEmptySyns(java, variant, cluster);
         Waiting.untilPasses(
-                TIMEOUT, () -> assertThat(java.stats().repliesLimited()).isGreaterThan(100));
+                TIMEOUT,
+                () -> assertThat(java.stats().count(EngineCounter.REPLIES_LIMITED))
+                        .isGreaterThan(100));
 
         RustPeer joiner = cluster.rust(steady("joiner", variant).seedNode(java));
         InteropCluster.awaitAllLive(java, rust, joiner);

@@ -4,6 +4,7 @@ package io.gossip.interop;
 import static io.gossip.interop.InteropCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.testkit.Waiting;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +68,7 @@ class TombstoneCollectionTest {
         JavaPeer java = cluster.java(member("java", variant).seedNode(rust));
 
         assertResetAfterPause(rust, java);
-        assertThat(java.stats().resets()).isPositive();
+        assertThat(java.stats().count(EngineCounter.RESETS)).isPositive();
     }
 
     private static void assertResetAfterPause(RunningMember writer, RunningMember paused) {

@@ -2,6 +2,7 @@
 package io.gossip.simulator.internal.law;
 
 import io.gossip.core.engine.Effect;
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.EngineStats.Traffic;
@@ -66,7 +67,7 @@ final class EagerPushLimitChecker {
      * claim.
      */
     static void checkHeartbeat(ViolationLog log, ClusterSnapshot snapshot, EngineStats stats) {
-        if (stats.renumberings() > 0 || stats.implausibleClaims() > 0) {
+        if (stats.count(EngineCounter.RENUMBERINGS) > 0 || stats.count(EngineCounter.IMPLAUSIBLE_CLAIMS) > 0) {
             return;
         }
         long maxHeartbeat = 1 + stats.rounds();

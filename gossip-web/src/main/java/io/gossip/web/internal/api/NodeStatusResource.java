@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.api;
 
+import io.gossip.core.engine.EngineCounter;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.eventbus.NodeStatus;
@@ -80,9 +81,9 @@ public final class NodeStatusResource {
                         new JsonObject()
                                 .put("bytes", stats.digestBytes())
                                 .put("limit", maxDatagramBytes)
-                                .put("partial", stats.digestsPartial()))
+                                .put("partial", stats.count(EngineCounter.DIGESTS_PARTIAL)))
                 .put("rounds", stats.rounds())
-                .put("bad_clusters", stats.badClusters())
+                .put("bad_clusters", stats.count(EngineCounter.BAD_CLUSTERS))
                 .put("bad_cluster_answers", badClusterResponses(stats))
                 .put("answered", stats.answered())
                 .put("superseded", stats.superseded())
