@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.Release;
 import io.gossip.testkit.Network;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrades and rollbacks keep all sessions. The tests need the jars of the previous release, so {@code testing/system/sessions} runs them. */
 class RollingUpgradeIT {
@@ -57,6 +59,37 @@ class RollingUpgradeIT {
             Await.until(() -> assertThat(cluster.members())
                     .noneMatch(member -> member.problems().contains(FALLBACK)));
             upgradeAndRollBack(cluster, users, previous);
+        }
+    }
+
+    /** The new members have a majority without the old one, which stays ready whatever happens. */
+    @ParameterizedTest(name = "{0} old members")
+    @ValueSource(ints = {1, 2})
+    void onlyTheOldMembersServeWhileOneOfThemHasABlockedPeerPort(int count) {
+        try (Network network = ProcessCluster.createNetwork();
+                ProcessCluster cluster = new ProcessCluster("blocked-in-upgrade-" + count, network, 256)) {
+            cluster.start(count, Release.PREVIOUS);
+            cluster.start(2, Release.CURRENT);
+            List<MemberHandle> old = cluster.members(Release.PREVIOUS);
+            List<MemberHandle> upgraded = cluster.members(Release.CURRENT);
+            sessions.store(cluster.members(), SessionClient.range(0, 100));
+            sessions.awaitAllAt(cluster.members());
+
+            String blocked = network.address(0) + " tcp dport " + ProcessCluster.PEER_PORT;
+            network.drop("ip daddr " + blocked, "ip saddr " + blocked);
+            CompletableFuture<?> atUpgraded = sessions.put(upgraded.get(0), SessionClient.range(0, 20), 100);
+            sessions.store(old, SessionClient.range(20, 40));
+
+            Await.until(() -> assertThat(upgraded).noneMatch(MemberHandle::isUp));
+            assertThat(old).allMatch(MemberHandle::isUp);
+            sessions.store(old, SessionClient.range(60, 40));
+            sessions.awaitAllAt(old);
+            assertThat(upgraded.get(0).log()).content().contains("is unreachable at TCP port");
+
+            network.heal();
+            Await.result("put at " + upgraded.get(0), atUpgraded);
+            Await.until(() -> assertThat(cluster.members()).allMatch(MemberHandle::isUp));
+            sessions.awaitAllAt(cluster.members());
         }
     }
 

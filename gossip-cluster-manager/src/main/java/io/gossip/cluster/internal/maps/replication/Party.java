@@ -58,6 +58,12 @@ final class Party {
     /** The last running time at which it was {@link Contact#BLOCKED}. */
     long blockedAtMillis;
 
+    /** The last running time at which it was not. */
+    long unblockedAtMillis;
+
+    /** Whether this is a member of 0.9.0 that has all acknowledged writes, and gossips while its connection is silent. */
+    boolean isIndispensable;
+
     /** The party's version vector covers the writes of this member up to this sequence. */
     long confirmedSequence;
 
@@ -86,6 +92,7 @@ final class Party {
     Party(NodeIdentity identity, long nowMillis) {
         this.identity = identity;
         this.heardAtMillis = nowMillis;
+        this.unblockedAtMillis = nowMillis;
     }
 
     /** Replaces the link. The open question ends with the old one, and the first pull on the new one covers its answer. */

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  * <p>Blocked ports can therefore leave every side without a majority for good. Gossip still works then, so the members rank the voters
  * by their {@link Standing}, and then by age. A member without a majority that cannot reach the first one stands aside, which leaves
  * the first one's side a majority of the rest. Nobody takes a vote away: each member gives up only its own.
+ *
+ * <p>A member of 0.9.0 cannot be outvoted: behind a blocked port, it stays ready and serves what it has. So no majority counts beside it.
  */
 final class Quorum {
     /** The silence after which a dead party is behind a long partition. After an outage of 30 s, gossip needs time to revive it. */
@@ -52,6 +54,7 @@ final class Quorum {
     private final Party self;
     private final Map<NodeIdentity, Party> parties = new LinkedHashMap<>();
     private boolean isInContact = true;
+    private boolean yieldsToLegacy;
 
     /** Whether this member had a majority until it became a pair, or has seen its partner alive since. */
     private boolean trustsVerdict = true;
@@ -117,7 +120,12 @@ final class Quorum {
                 lead += condition.test(party) ? 1 : -1;
             }
         }
-        return lead > 0;
+        return lead > 0 && !yieldsToLegacy;
+    }
+
+    /** {@return whether this member stands aside for a blocked member of 0.9.0} */
+    boolean yieldsToLegacy() {
+        return yieldsToLegacy;
     }
 
     static boolean isVoter(Party party) {
@@ -176,12 +184,19 @@ final class Quorum {
         parties.values().forEach(party -> party.isDropped = hasParted(party, wasPair, nowMillis));
         boolean hasDropped = parties.values().removeIf(party -> party.isDropped);
         boolean isAhead = false;
+        yieldsToLegacy = false;
         for (Party party : parties.values()) {
             trustsVerdict |= party.isReady && party.contact != Contact.DEAD;
             if (party.contact == Contact.BLOCKED) {
                 party.blockedAtMillis = nowMillis;
                 boolean lacksWrites = Math.max(party.confirmedSequence, yieldedSequence) < completedSequence;
                 isAhead |= party.isReady && (lacksWrites || party.outlastedAtMillis == party.heardAtMillis);
+                // At the end of a pause or an outage, gossip can precede the connection.
+                yieldsToLegacy |= party.isReady
+                        && party.standing == Standing.LEGACY
+                        && nowMillis - party.unblockedAtMillis >= SILENT_MILLIS;
+            } else {
+                party.unblockedAtMillis = nowMillis;
             }
         }
         if (self.standing != Standing.ASIDE) {
@@ -193,7 +208,7 @@ final class Quorum {
         isInContact = isMajority(party ->
                 party.contact != Contact.BLOCKED && (isPair || nowMillis - party.heardAtMillis < SILENT_MILLIS));
         trustsVerdict = hasOneReadyParty() ? trustsVerdict : isInContact;
-        if (!isInContact && isFirstVoterBlocked()) {
+        if (yieldsToLegacy || (!isInContact && isFirstVoterBlocked())) {
             self.standing = Standing.ASIDE;
             yieldedSequence = completedSequence;
         }
