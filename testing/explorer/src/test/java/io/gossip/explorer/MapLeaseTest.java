@@ -130,6 +130,23 @@ class MapLeaseTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSideWithTheLastWriteServesIfItsWriterEndsAtOnce(boolean isKilled) {
+        run(fleet -> {
+            blockTheOldest(fleet);
+            put(fleet, fleet.data.get(1), "new");
+
+            if (isKilled) {
+                fleet.data.get(1).kill();
+            } else {
+                fleet.data.get(1).stop();
+            }
+
+            assertOnlyTheYoungestServes(fleet);
+        });
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {12, 50})
     void aMemberThatStandsAsideDoesNotTakeOverFromOneThatPauses(int seconds) {
         run(fleet -> {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.maps.replication;
 
+import io.gossip.cluster.internal.maps.store.ReplicationHashFunctions;
 import io.gossip.core.identity.NodeIdentity;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ final class Party {
     /** The running time of its last message, or of its admission. */
     long heardAtMillis;
 
-    /** Equals {@link #heardAtMillis} if this member has had a majority without the party since then. */
+    /** Equals {@link #heardAtMillis} if this member, or a writer that it heard, has had a majority without the party since then. */
     long outlastedAtMillis = -1;
 
     /** The last running time at which it was {@link Contact#BLOCKED}. */
@@ -106,6 +107,11 @@ final class Party {
     /** {@return whether this is a member of 0.9.0 that counts as having answered} It cannot be asked. */
     boolean isTrusted() {
         return standing == Standing.LEGACY && link != null && link.isCurrent();
+    }
+
+    /** {@return the number that names the party in a message} */
+    long hash() {
+        return ReplicationHashFunctions.add(identity.generation(), identity.nodeId());
     }
 
     boolean hasWrite(long sequence) {

@@ -225,6 +225,15 @@ final class Quorum {
         }
     }
 
+    /** Records that a writer has completed a write without a party. That counts until the party is heard again. */
+    void missed(long hash) {
+        for (Party party : parties.values()) {
+            if (party.hash() == hash) {
+                party.outlastedAtMillis = party.heardAtMillis;
+            }
+        }
+    }
+
     private boolean hasParted(Party party, boolean isPair, long nowMillis) {
         return switch (party.contact) {
             case LIVE, BLOCKED -> false;

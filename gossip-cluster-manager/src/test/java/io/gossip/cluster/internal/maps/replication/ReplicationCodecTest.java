@@ -40,6 +40,7 @@ class ReplicationCodecTest {
                 new ReplicationMessage.Ack(2, true),
                 new ReplicationMessage.Ask(true, 2),
                 new ReplicationMessage.Answer(900, Map.of(-1L, 2L)),
+                new ReplicationMessage.Missed(-5),
                 new ReplicationMessage.SyncRequest(hashes),
                 new ReplicationMessage.SyncPlan(buckets, Map.of(-1L, 2L, 3L, 4L)),
                 new ReplicationMessage.Fetch(buckets, new long[] {-4, 8}),
@@ -107,6 +108,8 @@ class ReplicationCodecTest {
                 .isEqualTo("0f01" + "00000002");
         assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Answer(900, Map.of(1L, 2L)))))
                 .isEqualTo("10" + "00000384" + "00000002" + "0000000000000001" + "0000000000000002");
+        assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Missed(1))))
+                .isEqualTo("11" + "0000000000000001");
         assertThat(VALUE.key().bucket()).isEqualTo(1957);
         assertThat(VALUE.fingerprint()).isEqualTo(0x1fa870696fac19caL);
     }
