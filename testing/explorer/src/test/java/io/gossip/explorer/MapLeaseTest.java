@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.cluster.MapFullException;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.core.internal.keys.ReservedKeys;
@@ -143,6 +144,33 @@ class MapLeaseTest {
             }
 
             assertOnlyTheYoungestServes(fleet);
+        });
+    }
+
+    @Test
+    void aFullMemberDoesNotAnswerForAnEntryThatItHasDropped() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setExpectedMembers(null).setMaxMapBytes(1L << 20);
+            fleet.start(2, 0);
+            Member writer = fleet.data.get(0);
+            Member full = fleet.data.get(1);
+            String large = "x".repeat(900_000);
+            put(fleet, writer, "old");
+            Fault partition = fleet.simulation.network().partition(List.of(full.host()));
+            fleet.simulation.sleep(ofSeconds(20));
+            put(fleet, writer, large);
+            fleet.at(full, vertx -> vertx.sharedData().getAsyncMap("own").compose(map -> map.put("key", large)));
+            partition.end();
+            fleet.simulation.sleep(ofSeconds(20));
+
+            Future<String> dropped = read(full);
+            fleet.simulation.await(dropped::isComplete);
+            assertThat(dropped.cause()).isInstanceOf(MapFullException.class);
+            assertThat(get(fleet, writer)).hasSameSizeAs(large);
+
+            fleet.at(full, vertx -> vertx.sharedData().getAsyncMap("own").compose(map -> map.remove("key")));
+            fleet.simulation.sleep(ofMinutes(1));
+            assertThat(get(fleet, full)).hasSameSizeAs(large);
         });
     }
 

@@ -78,6 +78,9 @@ final class Party {
     @Nullable
     Answer answer;
 
+    /** What the party has reported and this member could not catch up with, because it is full. Later answers do not repeat it. */
+    Map<Long, Long> unseen = Map.of();
+
     long askedRound;
     long answeredRound;
 

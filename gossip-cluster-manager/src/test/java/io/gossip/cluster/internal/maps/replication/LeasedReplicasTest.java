@@ -137,6 +137,46 @@ class LeasedReplicasTest {
         assertThat(serving(members)).map(member -> member.get("key")).containsExactly("value");
     }
 
+    /** {@return a third member, which has the entry "key" and has then dropped a write} */
+    private Member addFullMember(Member writer) {
+        Member full = cluster.start(1 << 20);
+        cluster.runUntil(full::isReady);
+        cluster.run(1_000);
+        writer.write("key", "value");
+        writer.write("first", "x".repeat(900_000));
+        assertThat(writer.write("second", "x".repeat(900_000))).isEqualTo(WriteReplicationOutcome.REJECTED_BY_PEER);
+        return full;
+    }
+
+    @Test
+    void aFullMemberMakesNoMajorityForAWriteThatItCannotReport() {
+        List<Member> members = start(2);
+        Member writer = members.get(0);
+        Member full = addFullMember(writer);
+        cluster.block(writer, members.get(1));
+
+        assertThat(writer.write("key", null)).isEqualTo(WriteReplicationOutcome.TIMED_OUT);
+
+        writer.write("first", null);
+        cluster.run(60_000);
+        assertThat(full.get("second")).isNotNull();
+        assertThat(writer.write("other", "value")).isEqualTo(WriteReplicationOutcome.REPLICATED);
+        assertThat(members.get(1).read("other")).isEqualTo("value");
+    }
+
+    @Test
+    void aFullMemberReadsOnlyWhenAllOthersHaveAnswered() {
+        Member writer = start(2).get(0);
+        Member full = addFullMember(writer);
+        cluster.run(2_000);
+        assertThat(full.read("key")).isEqualTo("value");
+        cluster.partition(writer, full);
+
+        assertThat(writer.write("key", null)).isEqualTo(WriteReplicationOutcome.REPLICATED);
+
+        assertThat(full.read("key")).isNull();
+    }
+
     /** Partitions, resets and freezes overlap, but all heal often enough that no member is dropped. */
     @ParameterizedTest
     @CsvSource({"3, 1", "3, 2", "4, 3", "5, 4"})

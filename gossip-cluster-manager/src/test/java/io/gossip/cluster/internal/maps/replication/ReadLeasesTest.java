@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReadLeasesTest {
     private final VersionVector seen = new VersionVector();
     private final Quorum quorum = new Quorum(QuorumTest.member(5));
-    private final ReadLeases leases = new ReadLeases(quorum, seen::includes);
+    private final ReadLeases leases = new ReadLeases(quorum, seen::includes, () -> false);
     private final Peer b = new Peer(1);
     private final Peer c = new Peer(2);
 
