@@ -2,6 +2,7 @@
 package io.gossip.cluster.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.cluster.Release;
 import io.gossip.testkit.Network;
@@ -66,10 +67,13 @@ class RollingUpgradeIT {
     @ParameterizedTest(name = "{0} old members")
     @ValueSource(ints = {1, 2})
     void onlyTheOldMembersServeWhileOneOfThemHasABlockedPeerPort(int count) {
-        try (Network network = ProcessCluster.createNetwork();
+        assumeTrue(Network.hasFirewall(), "Network namespaces need Linux, root and nftables");
+        try (Network network = Network.switched(); // on a loopback, all connections have the same source address
                 ProcessCluster cluster = new ProcessCluster("blocked-in-upgrade-" + count, network, 256)) {
             cluster.start(count, Release.PREVIOUS);
-            cluster.start(2, Release.CURRENT);
+            for (int i = 0; i < 2; i++) {
+                cluster.awaitReady(cluster.launch(Release.CURRENT, "-Dgossip.plain=send"));
+            }
             List<MemberHandle> old = cluster.members(Release.PREVIOUS);
             List<MemberHandle> upgraded = cluster.members(Release.CURRENT);
             sessions.store(cluster.members(), SessionClient.range(0, 100));
