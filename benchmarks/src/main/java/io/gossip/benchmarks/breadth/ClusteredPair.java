@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.benchmarks.breadth;
+
+import io.gossip.cluster.GossipClusterManager;
+import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipVerticle;
+import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.transport.GossipNode;
+import io.gossip.transport.GossipNodeOptions;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.shareddata.AsyncMap;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Two members with the cluster manager, in a cluster of their own. One has an event bus service, and both have a map. */
+final class ClusteredPair {
+    private static final String ADDRESS = "portfolio";
+    private static final String BODY = "x".repeat(100);
+    private static final int IN_FLIGHT = 100;
+
+    private final int entries;
+    private final Vertx sender;
+    private final Context context;
+    private final AsyncMap<String, String> map;
+
+    ClusteredPair(int entries) {
+        this.entries = entries;
+        GossipClusterManager manager = new GossipClusterManager(options());
+        Vertx server = start(manager);
+        GossipNode node = Objects.requireNonNull(manager.node());
+        server.deployVerticle(new GossipVerticle(new GossipOptions(), node)).await();
+        MessageConsumer<String> consumer = server.eventBus().consumer(ADDRESS, message -> message.reply(BODY));
+        consumer.completion().await();
+        offerIfSupported(ServiceRegistry.create(server), consumer);
+        sender = start(new GossipClusterManager(
+                options().addSeedNode(node.self().gossipAddress().toString())));
+        context = sender.getOrCreateContext();
+        map = sender.sharedData().<String, String>getAsyncMap("map").await();
+        together(entries, i -> map.put("key" + i, BODY));
+    }
+
+    void requests() {
+        together(IN_FLIGHT, i -> sender.eventBus().request(ADDRESS, BODY));
+    }
+
+    void reads() {
+        together(IN_FLIGHT, i -> map.get("key" + i * entries / IN_FLIGHT).expecting(BODY::equals));
+    }
+
+    private void together(int count, IntFunction<Future<?>> call) {
+        Promise<Void> done = Promise.promise();
+        context.runOnContext(now -> {
+            List<Future<?>> calls = IntStream.range(0, count).mapToObj(call).toList();
+            Future.all(calls).<Void>mapEmpty().onComplete(done);
+        });
+        done.future().await();
+    }
+
+    @SuppressWarnings("removal") // gives release 0.9.0 today's defaults
+    private static GossipNodeOptions options() {
+        return new GossipNodeOptions().setDefaults("0.7").setListenAddress("127.0.0.1:0");
+    }
+
+    private static Vertx start(GossipClusterManager manager) {
+        return Vertx.builder().withClusterManager(manager).buildClustered().await();
+    }
+
+    /** Release 0.9.0 lacks the method, and so serves the requests with a plain consumer. */
+    private static void offerIfSupported(ServiceRegistry registry, MessageConsumer<String> consumer) {
+        for (Method method : ServiceRegistry.class.getMethods()) {
+            if (Arrays.asList(method.getParameterTypes()).equals(List.of(String.class, MessageConsumer.class))) {
+                try {
+                    ((Future<?>) method.invoke(registry, ADDRESS, consumer)).await();
+                } catch (ReflectiveOperationException failure) {
+                    throw new LinkageError("The consumer could not be offered", failure);
+                }
+            }
+        }
+    }
+}
