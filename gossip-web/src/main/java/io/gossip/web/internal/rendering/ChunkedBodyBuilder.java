@@ -126,7 +126,7 @@ public final class ChunkedBodyBuilder extends OutputStream {
 
     private void finishChunk() {
         if (used > 0) {
-            chunks.add(Buffer.buffer(Arrays.copyOf(current, used)));
+            chunks.add(Buffer.buffer(used).appendBytes(current, 0, used));
             used = 0;
         }
     }

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.rendering;
 
+import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
 
 /**
  * A 128-bit digest of a set: the sum of the truncated SHA-256 hashes of its elements. A sum does not depend on how a
@@ -29,12 +29,15 @@ public record DataDigest(long high, long low) {
         return finish(sha);
     }
 
-    /** Returns the digest of an element with one field, whose UTF-8 bytes are given in parts. */
-    public static DataDigest ofText(List<byte[]> parts) {
+    /** Returns the digest of an element whose one field is the given UTF-8 text. */
+    public static DataDigest ofText(SharedResponseChunks text) {
         MessageDigest sha = sha256();
-        int length = parts.stream().mapToInt(part -> part.length).sum();
-        sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, length));
-        parts.forEach(sha::update);
+        sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, (int) text.length()));
+        byte[] bytes = new byte[(int) Math.min(text.length(), ChunkedBodyBuilder.CHUNK_BYTES)];
+        for (Buffer chunk : text.buffers()) {
+            chunk.getBytes(0, chunk.length(), bytes);
+            sha.update(bytes, 0, chunk.length());
+        }
         return finish(sha);
     }
 

@@ -39,6 +39,16 @@ public final class Utf8JsonWriter {
         return target.finishPart();
     }
 
+    /** Does the same for any JSON values. */
+    public static SharedResponseChunks elements(List<?> elements) {
+        ChunkedBodyBuilder target = new ChunkedBodyBuilder();
+        for (Object element : elements) {
+            target.write(',');
+            target.append(bytes(element));
+        }
+        return target.finishPart();
+    }
+
     /** Encodes any JSON value. */
     public static byte[] bytes(Object json) {
         return wellFormed(Json.encode(json)).getBytes(StandardCharsets.UTF_8);
