@@ -9,10 +9,12 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.index.OfferStatus;
+import io.gossip.eventbus.internal.index.ProviderIndex;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.web.internal.diagnosis.Facts.ListedMember;
 import io.gossip.web.internal.diagnosis.Facts.Offer;
+import io.gossip.web.internal.diagnosis.ServiceRules;
 import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.DataDigest;
 import io.gossip.web.internal.rendering.EntityTag;
@@ -122,9 +124,12 @@ final class MemberSummaryRenderer {
                         protocolVersions(member).map(JsonArray::new).orElse(null));
     }
 
-    /** {@return the same values for the rules of the diagnosis, with the offers of each member} */
+    /** {@return the same values for the rules of the diagnosis, with the offers that concern them} */
     static List<ListedMember> listed(ClusterPicture picture) {
-        Map<NodeIdentity, List<Offer>> offers = PictureInternals.index(picture).offers().stream()
+        ProviderIndex index = PictureInternals.index(picture);
+        Map<NodeIdentity, List<Offer>> offers = index.offerNames().stream()
+                .filter(name -> ServiceRules.concern(name, index.offers(name)))
+                .flatMap(name -> index.offers(name).stream())
                 .collect(
                         Collectors.groupingBy(OfferStatus::member, Collectors.mapping(Offer::of, Collectors.toList())));
         return picture.members().stream()

@@ -110,7 +110,7 @@ public record Facts(
      * @param since when the owner of the list observed that state; empty if not reported
      * @param http the member's advertised HTTP address
      * @param protocolVersions the protocol versions that it supports; empty if it announces none
-     * @param offers its offers, in any state
+     * @param offers its offers, in any state; at least those that {@linkplain ServiceRules#concern concern} the rules
      * @param role {@code data} or {@code lite}; empty for a member without shared data, or if not reported
      */
     public record ListedMember(
