@@ -137,6 +137,49 @@ class WatcherDispatchTest {
         assertThat(bytesPerChange(write)).isLessThan(writeAlone + 5_000);
     }
 
+    @Test
+    void watchersOfARegistryWithoutAViewAddNothingToAChangeOfOtherServices() {
+        node.restart(LargeCluster.of(50));
+        ServiceRegistry plain = ServiceRegistry.create(node.vertx);
+        onContext(() -> plain.onProviders("s1", providers -> {}));
+        Function<Integer, ClusterPublication> offer = step -> LargeCluster.offer(node.actual, "s1", step);
+        long alone = bytesPerChange(offer);
+
+        onContext(() -> IntStream.range(0, 1_000)
+                .mapToObj(i -> plain.onProviders("s" + (2 + i % 100), providers -> calls.add("first")))
+                .toList());
+        Waiting.until(() -> onContext(calls::size) == 1_000, () -> "the initial calls are missing");
+
+        assertThat(bytesPerChange(offer)).isLessThan(alone + 5_000);
+    }
+
+    @Test
+    void aWatcherThatFailsOrClosesLeavesTheOthersOnItsContext() {
+        node.restart(LargeCluster.of(1));
+        ServiceRegistry plain = ServiceRegistry.create(node.vertx);
+        List<Throwable> failures = new ArrayList<>();
+        context.exceptionHandler(failures::add);
+        List<Registration> watchers = onContext(() -> List.of(
+                plain.onProviders("s1", providers -> {
+                    throw new IllegalStateException("expected");
+                }),
+                plain.onProviders("s1", providers -> calls.add("second"))));
+        Waiting.until(() -> onContext(() -> calls.size() + failures.size()) == 2, () -> "an initial call is missing");
+
+        watchers.get(0).close();
+        watchers.get(0).close();
+        node.publish(LargeCluster.offer(node.actual, "s1", 1));
+        Waiting.until(() -> onContext(calls::size) == 2, () -> "the change is missing");
+        watchers.get(1).close();
+        onContext(() -> plain.onProviders("s1", providers -> calls.add("third")));
+        Waiting.until(() -> onContext(calls::size) == 3, () -> "the initial call is missing");
+        node.publish(LargeCluster.offer(node.actual, "s1", 2));
+        Waiting.until(() -> onContext(calls::size) == 4, () -> "the change is missing");
+
+        assertThat(onContext(() -> List.copyOf(calls))).containsExactly("second", "second", "third", "third");
+        assertThat(onContext(failures::size)).isEqualTo(1);
+    }
+
     /** The fault was that each write after an offer rebuilt the index, as long as the watcher was behind. */
     @Test
     void oneOfferDoesNotSlowTheWritesThatFollowIt() {

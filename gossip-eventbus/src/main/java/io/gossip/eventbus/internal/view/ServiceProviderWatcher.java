@@ -8,8 +8,8 @@ import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.internal.index.Listing;
 import io.gossip.eventbus.internal.index.Selection;
 import io.gossip.eventbus.internal.picture.PictureInternals;
-import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,21 +41,18 @@ public final class ServiceProviderWatcher {
         };
     }
 
-    /** Starts watching on a view that the registration owns. */
+    /** Starts watching on the {@link SharedView} of the caller's context. */
     public static Registration start(
-            Future<ClusterView> own, String type, Selection selection, Handler<? super List<ServiceProvider>> handler) {
+            Vertx vertx,
+            String addressPrefix,
+            String type,
+            Selection selection,
+            Handler<? super List<ServiceProvider>> handler) {
         ServiceProviderWatcher watch = new ServiceProviderWatcher(type, selection, handler);
-        own.onSuccess(view -> {
-            watch.subscribe(view);
-            watch.check(view.current());
-        });
+        Registration registration = SharedView.watch(vertx, addressPrefix, watch::subscribe, watch::check);
         return () -> {
             watch.open = false;
-            if (own.succeeded()) { // the context of the future may have ended
-                own.result().close();
-            } else if (!own.isComplete()) {
-                own.onSuccess(ClusterView::close);
-            }
+            registration.close();
         };
     }
 
