@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Snapshots in which each member has 20 offers, and each service five providers. */
-final class LargeCluster {
+public final class LargeCluster {
     private static final int OFFERS = 20;
 
     private LargeCluster() {}
@@ -17,7 +17,7 @@ final class LargeCluster {
         return RandomOffers.identity(number, 1);
     }
 
-    static ClusterPicture of(int members) {
+    public static ClusterPicture of(int members) {
         ClusterPicture picture = Samples.alone(0);
         for (int i = 0; i < members; i++) {
             int firstService = i / 5 * OFFERS;
@@ -31,7 +31,7 @@ final class LargeCluster {
     }
 
     /** {@return a change of an offer of the first member} */
-    static KeysPublication offer(ClusterPicture picture, String name, int version) {
+    public static KeysPublication offer(ClusterPicture picture, String name, int version) {
         long next = picture.sequence() + 1;
         return Samples.keys(next, member(0), offer(name, version, OFFERS + next));
     }

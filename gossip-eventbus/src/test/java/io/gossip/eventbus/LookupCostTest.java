@@ -61,6 +61,15 @@ class LookupCostTest {
     }
 
     @Test
+    void aScrapeDoesNotCountTheServicesAgain() {
+        ProviderIndex index = PictureInternals.index(LARGE);
+
+        assertThat(Allocation.perStep(
+                        10, step -> assertThat(index.serviceCount()).isEqualTo(2_000)))
+                .isLessThan(2_000);
+    }
+
+    @Test
     void aFilteredLookupDoesNotFilterAgain() {
         ProviderIndex index = PictureInternals.index(SMALL);
         Selection selection = Selection.ALL.where("version", "v0");

@@ -291,8 +291,8 @@ public final class ProviderIndex {
 
     /** {@return the number of services that have a provider, including those on the event bus} */
     public int serviceCount() {
-        return (int)
-                offerNames().stream().filter(name -> providerCount(name) > 0).count();
+        return derive("serviceCount", Integer.class, () -> (int)
+                offerNames().stream().filter(name -> providerCount(name) > 0).count());
     }
 
     /** {@return the number of providers of all services, including those on the event bus} */
