@@ -7,6 +7,7 @@ import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.cluster.LocalNodeViewListener;
+import io.gossip.web.internal.rendering.ChunkedBodyBuilder;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.routing.CallerContext;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -23,6 +24,9 @@ import java.util.function.Supplier;
  * Manages all event streams and their shared log. Each event is encoded once, on a worker thread, and only if a stream
  * needs it.
  *
+ * <p>A write to all streams costs far more than encoding an event. So the streams wait while further events are already there to be
+ * encoded, until these fill a chunk.
+ *
  * <p><b>Threads:</b> confined to one context.
  */
 public final class EventStreamBroadcaster implements LocalNodeViewListener {
@@ -33,6 +37,8 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
     private int limit;
     private final SharedEventRingBuffer log;
     private final Set<ClientEventStream> streams = new LinkedHashSet<>();
+    private final long maxWithheldBytes;
+    private long withheldBytes;
     private boolean encoding;
     private boolean closed;
 
@@ -40,6 +46,8 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
         this.vertx = vertx;
         this.limit = limit;
         log = new SharedEventRingBuffer(maxLogBytes);
+        maxWithheldBytes =
+                Math.min(ChunkedBodyBuilder.CHUNK_BYTES, maxLogBytes / 16); // so that the log does not evict them
     }
 
     /** Throws a problem with status 503 if no further stream can be opened. */
@@ -158,15 +166,27 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
         encoding = true;
         Workers.RENDER
                 .call(vertx, () -> encoders.stream().map(Supplier::get).toList())
-                .onComplete(frames -> storeFrames(batch, frames), this::onEncodingFailed);
+                .onComplete(
+                        // A later task, because the worker may be done before this context has read the waiting
+                        // publications.
+                        frames -> vertx.runOnContext(later -> storeFrames(batch, frames)),
+                        this::onEncodingFailed);
     }
 
     private void storeFrames(List<SharedEventRingBuffer.Entry> entries, List<SharedResponseChunks> frames) {
         encoding = false;
         for (int i = 0; i < entries.size(); i++) {
             log.setFrame(entries.get(i), frames.get(i));
+            withheldBytes += frames.get(i).length();
         }
-        writeAll();
+        long next = entries.get(entries.size() - 1).sequence() + 1;
+        SharedEventRingBuffer.Entry waiting = log.at(next);
+        if (withheldBytes < maxWithheldBytes && waiting != null && waiting.publication() != null) {
+            encodeFrames(next);
+        } else {
+            withheldBytes = 0;
+            writeAll();
+        }
     }
 
     private void onEncodingFailed(Throwable failure) {

@@ -179,6 +179,10 @@ final class SharedEventRingBuffer {
             this.bytes = estimate(publication);
         }
 
+        long sequence() {
+            return sequence;
+        }
+
         @Nullable
         ClusterPublication publication() {
             return publication;
