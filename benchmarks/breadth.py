@@ -16,7 +16,7 @@ from typing import Callable
 from servers import Consul, Gossip
 
 TURN_SECONDS = 0.15
-WARM_UP_SECONDS = 2.5
+WARM_UP_SECONDS = 2
 FIRST_WARM_UP_SECONDS = 15
 CLIENTS = 1000
 NANOS = {"ns": 1, "µs": 1e3, "ms": 1e6}
@@ -106,12 +106,10 @@ def to_streams(name, operation):
                 raise RuntimeError(f"{server.column} has refused an event stream")
 
     def step(server):
-        if operation:
-            server.run(operation)
-        server.run("mark")
+        server.run(operation)
         server.settle()
         for client in server.clients:
-            while b'"mark"' not in client.chunk():
+            while b'"last ' not in client.chunk():
                 pass
     return Row(name, LARGE, requests(step), begin, unit="ms")
 
@@ -131,7 +129,7 @@ ROWS = [
     Row("a poll of an unchanged service", ALL, poll(lambda server: server.service_path("s1"))),
     Row("a poll of the unchanged members", ALL, poll(lambda server: server.members_path)),
     Row("a poll of ten unchanged keys", ALL, poll(lambda server: server.keys_path("tenant/100001"))),
-    to_streams("a write to 1,000 event streams", None),
+    to_streams("a write to 1,000 event streams", "set"),
     to_streams("100 writes to 1,000 event streams", "burst"),
     beside_watchers("an offer beside 1,000 `onProviders` of other services", offer, "providers"),
     beside_watchers("a write beside 1,000 `onProviders`", write, "providers"),

@@ -13,8 +13,8 @@ from pathlib import Path
 
 from servers import Server, eventually
 
-SETTLING_SECONDS = 6
-IDLE_SECONDS = 12
+SETTLING_SECONDS = 5
+IDLE_SECONDS = 10
 UNITS = {"CPU time until ready": "ms", "resident memory": "MiB", "heap": "MiB", "threads": "count",
          "idle CPU time": "ms/s", "idle wake-ups": "1/s"}
 

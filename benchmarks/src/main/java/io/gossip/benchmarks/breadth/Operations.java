@@ -58,13 +58,15 @@ final class Operations {
             case "fill" -> () -> write(keys);
             case "set" -> () -> write(1);
             case "burst" -> () -> write(BURST);
-            case "mark" -> () -> service.set("mark", "mark" + ++changes).await();
             case "get" -> () -> service.get(key()).await();
             case "snapshot" -> after(() -> write(1), () -> service.snapshot().await());
             case "next" -> thousand(() -> registry.next("s0").orElseThrow());
-            case "where-next" -> thousand(() -> registry.where("version", "0").next("s0").orElseThrow());
-            case "offer-next" -> after(() -> offer("s0"), () -> registry.next("s0").orElseThrow());
-            case "offer-owner" -> after(() -> offer("s0"), () -> registry.owner("s0", "key").orElseThrow());
+            case "where-next" ->
+                thousand(() -> registry.where("version", "0").next("s0").orElseThrow());
+            case "offer-next" ->
+                after(() -> offer("s0"), () -> registry.next("s0").orElseThrow());
+            case "offer-owner" ->
+                after(() -> offer("s0"), () -> registry.owner("s0", "key").orElseThrow());
             case "death-owner" -> deathAndOwner();
             case "call" -> this::call;
             case "offer-call" -> after(() -> offer("changing"), this::call);
@@ -112,10 +114,11 @@ final class Operations {
         return "a value of about forty characters, " + changes;
     }
 
+    /** Marks the last value, for which the readers of the event streams wait. */
     private void write(int count) {
         List<Future<?>> writes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            writes.add(service.set(key(), value()));
+            writes.add(service.set(key(), i < count - 1 ? value() : "last " + value()));
         }
         Future.all(writes).await();
     }
