@@ -70,6 +70,11 @@ public final class NodeSettings {
         chosenAddresses = addresses;
     }
 
+    /** {@return whether the initial interval was set explicitly, even if to its default} */
+    public boolean setsInitialInterval() {
+        return values.isSet(NodeOptionTable.INITIAL_INTERVAL);
+    }
+
     /** {@return the limit of the gossip state with a heap of this size} */
     public long maxStateBytes(long heapBytes) {
         Long set = values.find(MAX_STATE_BYTES);
