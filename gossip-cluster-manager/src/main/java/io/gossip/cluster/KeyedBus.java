@@ -32,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  * rendezvous hashing. This is affinity, not mutual exclusion: two members can own a key while their views of the cluster
  * differ, and no state moves with a key. Delivery is at most once, as on the plain event bus.
  *
- * <p>It uses ordinary event bus addresses, which {@code GET /api/v1/bus} lists.
+ * <p>It uses ordinary event bus addresses, which {@code GET /api/v1/bus} lists. Interceptors, codecs, tracing and
+ * encryption apply as usual. A sender should wait for its replies in its own {@code stop()}. Otherwise, Vert.x drops them, and a
+ * consumer that stops meanwhile waits for the whole 5 s of {@link KeyedConsumer#unregister}.
  *
  * <p><b>Threads:</b> thread-safe. Futures complete on the caller's context. An instance does not need to be closed.
  */

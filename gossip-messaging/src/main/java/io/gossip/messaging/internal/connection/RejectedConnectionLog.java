@@ -10,8 +10,8 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Warns about incoming connections that were rejected for a reason that an operator must fix. Confined to one event
- * loop.
+ * Warns about incoming connections that were rejected for a reason that an operator must fix. It gets no peers that are
+ * not live, or that end their handshake early. Confined to one event loop.
  */
 public final class RejectedConnectionLog {
     private static final Logger LOG = VertxAwareLoggerFactory.of(RejectedConnectionLog.class);
