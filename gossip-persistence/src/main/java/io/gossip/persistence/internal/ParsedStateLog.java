@@ -87,7 +87,17 @@ record ParsedStateLog(
 
     /** An editor may have added a line feed to an incomplete line, so the end of the JSON counts too. */
     private static boolean isIncomplete(Line line) {
-        return !line.isTerminated() || line.bytes()[line.bytes().length - 1] != '}';
+        return (!line.isTerminated() || line.bytes()[line.bytes().length - 1] != '}') && !hasChangedEnd(line.bytes());
+    }
+
+    /** {@return whether the checksum proves that the record is whole, and that its brace or line feed has become another byte} */
+    private static boolean hasChangedEnd(byte[] line) {
+        int last = line.length - 1;
+        byte[] withBrace = line.clone();
+        withBrace[last] = '}';
+        return line[last] != 0 // an unwritten sector may begin there
+                && (RecordLineCodec.read(withBrace).isPresent()
+                        || RecordLineCodec.read(Arrays.copyOf(line, last)).isPresent());
     }
 
     /** Converts the input to UTF-8 if it starts with a UTF-16 byte order mark, as some Windows editors save it. */

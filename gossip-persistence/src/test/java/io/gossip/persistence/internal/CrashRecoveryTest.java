@@ -90,8 +90,19 @@ class CrashRecoveryTest {
             ParsedStateLog parsed = read(damaged(at));
 
             assertThat(parsed.image().memory()).as("damaged at byte " + at).isEqualTo(withoutLinesAt(at));
-            boolean lastTwo = at >= log.length - 2; // reads like an interrupted write
-            assertThat(parsed.isDamaged()).as("damaged at byte " + at).isEqualTo(!lastTwo);
+            assertThat(parsed.isDamaged()).as("damaged at byte " + at).isTrue();
+        }
+    }
+
+    @Test
+    void aChangedByteAtTheEndOfTheLogIsNoInterruptedWrite() throws IOException {
+        for (int at = log.length - 2; at < log.length; at++) {
+            assertThat(read(damaged(at)).isDamaged())
+                    .as("damaged at byte " + at)
+                    .isTrue();
+
+            byte[] unwritten = Arrays.copyOf(Arrays.copyOf(log, at), log.length);
+            assertThat(read(unwritten).isDamaged()).as("zeros from byte " + at).isFalse();
         }
     }
 
