@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.status.Health;
+import io.gossip.consistent.ConsistentData;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.Scenario;
@@ -96,6 +98,53 @@ class LateKeysTest {
             fleet.simulation.sleep(Duration.ofSeconds(30));
 
             assertThat(fleet.increment(fleet.data.get(5))).isEqualTo(2);
+        });
+    }
+
+    /** The new members hear the voters, but only one of them has reached the voters, and only for a part of their keys. */
+    @Test
+    void newMembersBootstrapNoRivalHoweverLongAnIncompleteCopySeemsWhole() {
+        Fleet.run(1, fleet -> {
+            fleet.options.setMaxDatagramBytes(1_232);
+            List<Host> voters = startVotersWithLateKeys(fleet);
+            Fault partition = fleet.simulation.network().partition(voters);
+            fleet.start(3, 0);
+            List<Fault> cuts = new ArrayList<>();
+            Host relay = fleet.data.get(3).host();
+            for (Host voter : voters) {
+                fleet.simulation.network().delay(voter, Duration.ofMillis(100));
+                for (Member late : fleet.data.subList(4, 6)) {
+                    cuts.add(fleet.simulation.network().cut(voter, late.host()));
+                    cuts.add(fleet.simulation.network().cut(late.host(), voter));
+                }
+            }
+            partition.end();
+            MemberTable members =
+                    NodeInternals.of(requireNonNull(fleet.data.get(3).node())).members();
+            fleet.simulation.await(() -> members.others(true)
+                            .filter(member -> member.announces(ReservedKeys.LIFE_LINE))
+                            .count()
+                    == 5);
+            voters.forEach(voter -> cuts.add(fleet.simulation.network().cut(relay, voter)));
+
+            fleet.simulation.sleep(Duration.ofSeconds(60));
+            assertThat(fleet.group(fleet.data.get(5)).group()).isNull();
+            cuts.forEach(Fault::end);
+            fleet.simulation.sleep(Duration.ofSeconds(30));
+
+            assertThat(fleet.increment(fleet.data.get(5))).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void aRunningMemberThatHasLeftItsGroupDelaysNoBootstrap() {
+        Fleet.run(1, fleet -> {
+            fleet.start(1, 0);
+            fleet.at(fleet.data.get(0), vertx -> ConsistentData.of(vertx).leave());
+
+            fleet.start(3, 0);
+
+            assertThat(fleet.increment(fleet.data.get(1))).isOne();
         });
     }
 

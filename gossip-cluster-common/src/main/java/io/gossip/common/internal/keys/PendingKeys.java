@@ -15,15 +15,12 @@ import java.util.concurrent.TimeUnit;
  * Tells a bootstrap or a hold whose keys, which may name a group, it must wait for.
  *
  * <p>One heartbeat makes a member live, but its keys take further round trips, and arrive in parts. A live member whose keys are
- * known to be missing is waited for without a limit. Only a wait for keys that may not exist has one: a Rust member may have no
- * keys, and a member that has left its group has no group key.
+ * known to be missing is waited for without a limit, even if its copy seems whole, because a relay that was behind causes that. Only
+ * a wait for keys that may not exist has a limit: a Rust member may have none.
  */
 public final class PendingKeys {
     /** The wait if nothing shows that the member has further keys, or if it is known only from others. */
-    private static final long SHORT_WAIT_MILLIS = 3_000;
-
-    /** The wait for a live member whose copy lacks an expected key, although it seems complete. A relay that was behind causes that too. */
-    private static final long LONG_WAIT_MILLIS = 30_000;
+    private static final long WAIT_MILLIS = 3_000;
 
     private PendingKeys() {}
 
@@ -41,7 +38,8 @@ public final class PendingKeys {
         if (!member.isLiveOrJoining()
                 || member.isProbablyGone()
                 || member.announces(ReservedKeys.GROUP)
-                || member.announces(ReservedKeys.GROUP_CLIENT)) {
+                || member.announces(ReservedKeys.GROUP_CLIENT)
+                || member.announces(RaftGroupMembershipAnnouncement.LEFT_KEY)) {
             return false;
         }
         // The capabilities of a member show whether it has a group, so its other keys do not matter.
@@ -49,15 +47,11 @@ public final class PendingKeys {
         if (!hasGroup && member.hasCapabilities()) {
             return false;
         }
-        Copy copy = member.copy();
-        boolean isCutShort = hasGroup && copy == Copy.TRUNCATED;
-        if (member.isLive() && (copy.lacksFirstKeys() || copy.isRefilling() || isCutShort)) {
-            return true;
-        }
         // A node announces its port just after its first capabilities. A voter rewrites those, so they arrive later.
         boolean areExpected =
                 hasGroup || member.announces(ReservedKeys.LIFE_LINE) || member.announces(ReservedKeys.PEER_PORT);
-        long limitMillis = areExpected && member.isLive() ? LONG_WAIT_MILLIS : SHORT_WAIT_MILLIS;
-        return nowNanos - member.changedAtNanos() < TimeUnit.MILLISECONDS.toNanos(limitMillis);
+        Copy copy = member.copy();
+        return (member.isLive() && (areExpected || copy.lacksFirstKeys() || copy.isRefilling()))
+                || nowNanos - member.changedAtNanos() < TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
     }
 }

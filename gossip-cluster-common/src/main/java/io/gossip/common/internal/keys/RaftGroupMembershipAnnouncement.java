@@ -29,6 +29,9 @@ public record RaftGroupMembershipAnnouncement(int port, String text) {
      */
     public static final String SUPERSEDES_KEY = ReservedKeys.GROUP + "-supersedes";
 
+    /** The key of a member that has left its group. Without it, a missing announcement is one that has not arrived. */
+    public static final String LEFT_KEY = ReservedKeys.GROUP + "-left";
+
     /** The word in {@code gossip:can} of a member that stores every replica that it runs. */
     public static final String DISK_CAPABILITY = "raft-disk";
 

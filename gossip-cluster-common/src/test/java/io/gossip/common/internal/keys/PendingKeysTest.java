@@ -35,13 +35,14 @@ class PendingKeysTest {
             live,    zone=a,                     FILLING,   100
             live,    protocol=1,                 WHOLE,       3
             live,    life-line=1,                FILLING,   100
-            live,    life-line=1,                WHOLE,      30
-            live,    peer-port=1,                WHOLE,      30
+            live,    life-line=1,                WHOLE,     100
+            live,    peer-port=1,                WHOLE,     100
             live,    life-line=1 can=push,       FILLING,     0
             live,    can=resume,                 FILLING,     0
             live,    zone=a,            FILLING_AFTER_RESET, 100
             live,    can=push,                   REFILLING,   0
-            live,    can=raft-v2,                WHOLE,      30
+            live,    can=raft-v2,                WHOLE,     100
+            live,    can=raft-v2 group-left=,    WHOLE,       0
             live,    can=raft-v2,                FILLING,   100
             live,    can=raft-v2,                TRUNCATED, 100
             live,    can=raft-v2 group=1,        REFILLING,   0
