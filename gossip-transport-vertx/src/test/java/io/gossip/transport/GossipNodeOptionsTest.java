@@ -195,7 +195,7 @@ class GossipNodeOptionsTest {
         assertThat(options.getProfile()).isEqualTo(engine.profile());
         assertThat(options.getClusterId()).isEqualTo("default-cluster");
         assertThat(options.getListenAddress()).isEqualTo("127.0.0.1:10000");
-        assertThat(options.getSeedRefreshMillis()).isEqualTo(60_000);
+        assertThat(options.getSeedRefreshMillis()).isEqualTo(15_000);
     }
 
     @ParameterizedTest

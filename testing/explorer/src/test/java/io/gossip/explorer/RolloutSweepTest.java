@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -110,6 +109,9 @@ class RolloutSweepTest {
         "SECRET, MEMBERS, OVERLAP",
         "CLUSTER_ID, MEMBERS, STOP_FIRST",
         "CLUSTER_ID, MEMBERS, SURGE",
+        "SEED_NAME, MEMBERS, STOP_FIRST",
+        "SEED_NAME, MEMBERS, SURGE",
+        "SEED_NAME, MEMBERS, OVERLAP",
         "SEED_NAME, SEEDS, STOP_FIRST",
         "SEED_PORT, STRICT, SURGE"
     })
@@ -118,15 +120,11 @@ class RolloutSweepTest {
         assertThat(update(mistake, hold, style)).isEqualTo(Result.STALLED);
     }
 
-    /** A known limit. The data survives at most at the new members that an old one finds through its own seed name. */
-    @ParameterizedTest
-    @EnumSource(names = {"SEED_NAME", "SEED_PORT"})
-    void aNameWithoutAddressesAndClosedPortsLookLikeAFirstStart(Mistake mistake) throws IOException {
+    /** A known limit. The new members listen on the port of their seeds, so they and the old ones find only closed ports. */
+    @Test
+    void aWrongSeedPortLooksLikeAFirstStart() throws IOException {
         for (Style style : Style.values()) {
-            Result result = update(mistake, SETUP.hold(), style);
-
-            System.out.println("Taken for a first start: " + mistake + ", " + style + ": " + result);
-            assertThat(result).isNotEqualTo(Result.STALLED);
+            assertThat(update(Mistake.SEED_PORT, SETUP.hold(), style)).isNotEqualTo(Result.STALLED);
         }
     }
 

@@ -152,6 +152,39 @@ class StartHoldTest {
         });
     }
 
+    /** With one lite member, the old members have as many live peers as seed nodes, so their rounds contact no silent one. */
+    @Test
+    void aMemberWithAWrongSeedNameIsFoundAndHeldUntilTheNameHasAddresses() {
+        run(cluster -> {
+            cluster.form();
+            cluster.hosts.get(5).start(new GossipNodeOptions(cluster.options).setLiteMember(true));
+            cluster.sleep(5);
+            cluster.options.setSeedNodes(List.of("wrong.test:7280"));
+            Member added = cluster.start(3);
+
+            assertThat(cluster.becomesReady(added, 90)).isFalse();
+            assertThat(reason(added)).contains("[wrong.test:7280] find no address", "correct seed");
+            cluster.simulation.nameServer().put("wrong.test", () -> cluster.hosts.subList(0, 4));
+
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(10);
+            cluster.assertDataAt(added);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNameWithoutAddressesDoesNotHoldAMemberThatReturns(boolean hasDirectory) {
+        run(cluster -> {
+            cluster.options.setConsistentDataDir(hasDirectory ? "/data" : null);
+            cluster.form();
+            cluster.member(2).kill();
+            cluster.options.setSeedNodes(List.of("wrong.test:7280"));
+
+            assertThat(cluster.secondsUntilReady(cluster.start(2))).isLessThan(20);
+            cluster.assertDataAt(cluster.member(3));
+        });
+    }
+
     @Test
     void aHeldMemberLogsItsReasonEachHalfMinute() {
         run(cluster -> {

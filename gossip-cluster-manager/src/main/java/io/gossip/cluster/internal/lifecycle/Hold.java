@@ -17,6 +17,7 @@ import java.util.Optional;
  *
  * <ul>
  * <li>Beside a member that serves, it waits for the map entries and for the roll call of the voters.
+ *     If that member has found it although its own seeds have no address, it also waits for those, because they are wrong.
  * <li>Without one, it waits while its seed nodes suggest a cluster that it cannot reach. The Raft group therefore never takes the
  *     last member out of service.
  * <li>A member that has been ready is never held.
@@ -38,6 +39,9 @@ final class Hold {
     private static final String NO_LIMIT =
             "It waits without a limit, but the Vert.x launcher ends a start after VERTX_STARTUP_TIMEOUT_SECONDS"
                     + " (by default 120). To serve without the data of the others, restart it with start-hold=off";
+
+    private static final String WRONG_SEEDS =
+            "A running cluster has found this member through other seeds, so correct seed, or undo the update. ";
 
     static final String CLOSED_ADVICE =
             ". If that was not intended, look for an earlier error in the log, and start it again";
@@ -152,6 +156,10 @@ final class Hold {
         if (mayHaveWrongSecret(facts) || (hasNobody && facts.seeds.cluster() == Cluster.LIKELY)) {
             lastSignMillis = now;
             return awaitSeeds(facts.seeds, NO_LIMIT, now);
+        }
+        if (facts.others == Others.SERVING && facts.seeds.differsFromFinders()) {
+            lastSignMillis = now;
+            return awaitSeeds(facts.seeds, WRONG_SEEDS + NO_LIMIT, now);
         }
         if (!hasNobody) {
             lastSignMillis = now;

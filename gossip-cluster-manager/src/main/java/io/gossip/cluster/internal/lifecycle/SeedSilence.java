@@ -17,6 +17,7 @@ import java.util.List;
  * @param isAlone whether no other member is live, except lite ones
  * @param failedLookups the seed names, and the seed source, whose lookups get no answer
  * @param emptyLookups those that have answered without an address, if that leaves this member without any seed node
+ * @param isKnownOnlyAsSeed whether only their own seeds can lead others to this member: it has neither a predecessor at its address nor stored peers
  * @param otherSecret the silent seed nodes that send datagrams under another secret
  * @param isClusterIdRejected whether a silent seed node has rejected this member's cluster id
  */
@@ -28,6 +29,7 @@ record SeedSilence(
         boolean isAlone,
         List<String> failedLookups,
         List<String> emptyLookups,
+        boolean isKnownOnlyAsSeed,
         List<GossipAddress> otherSecret,
         boolean isClusterIdRejected) {
 
@@ -42,15 +44,21 @@ record SeedSilence(
         int missing = silent.size() + failedLookups.size();
         // A single address may be a lost host or a load balancer, but a failed lookup can hide any number of members.
         boolean areSeveral = missing > 1 || !failedLookups.isEmpty();
+        boolean isLost = isAlone && !emptyLookups.isEmpty();
         boolean isLikely = switch (level) {
             case OFF, MEMBERS -> areSeveral && missing >= reached;
-            case SEEDS -> areSeveral || !emptyLookups.isEmpty();
-            case STRICT -> missing > 0 || !emptyLookups.isEmpty();
+            case SEEDS -> areSeveral || isLost;
+            case STRICT -> missing > 0 || isLost;
         };
         if (isLikely || isClusterIdRejected || !pending.isEmpty()) {
             return Cluster.LIKELY;
         }
-        return isAlone && (missing > 0 || !emptyLookups.isEmpty()) ? Cluster.POSSIBLE : Cluster.UNLIKELY;
+        return (isAlone && missing > 0) || isLost ? Cluster.POSSIBLE : Cluster.UNLIKELY;
+    }
+
+    /** {@return whether a cluster that has found this member must have other seeds} Its name lists the member, and this one's does not. */
+    boolean differsFromFinders() {
+        return isKnownOnlyAsSeed && !emptyLookups.isEmpty();
     }
 
     boolean hasOtherSecret() {

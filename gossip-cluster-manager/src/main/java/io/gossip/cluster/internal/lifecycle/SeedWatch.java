@@ -7,19 +7,30 @@ import io.gossip.common.internal.seeds.SeedProbe;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Member;
+import io.gossip.core.internal.table.MemberTable;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.StartHold;
 import io.gossip.transport.internal.discovery.SeedLookups;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.vertx.core.Context;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Collects the evidence for {@link SeedSilence} while a member is not ready. Confined to the context of the node. */
+/**
+ * Collects the evidence for {@link SeedSilence} while a member is not ready, and afterwards shows itself to new members. Confined to
+ * the context of the node.
+ */
 final class SeedWatch {
     private static final int POLLS_BETWEEN_PROBES = 5;
     private static final int POLLS_BETWEEN_LOOKUPS = 20;
+
+    /** Together with the default {@code seed-refresh}, it must stay well below the 30 s of {@link Hold}. */
+    private static final long SEARCH_MILLIS = 5_000;
 
     private final GossipNode node;
     private final Environment environment;
@@ -28,6 +39,7 @@ final class SeedWatch {
     private final StartHold level;
 
     private long polls;
+    private TimerHandle search = TimerHandle.NONE;
 
     SeedWatch(GossipNode node, Environment environment, StartHold level) {
         this.node = node;
@@ -35,7 +47,10 @@ final class SeedWatch {
         this.level = level;
         presence = Presence.of(node);
         probe = new SeedProbe(node);
-        node.termination().onComplete(ended -> probe.finishPortTests());
+        node.termination().onComplete(ended -> {
+            probe.finishPortTests();
+            search.cancel();
+        });
     }
 
     /** Probes the silent seed nodes when that is due. Once the member {@code isHeld}, it takes the search over from the join. */
@@ -51,6 +66,24 @@ final class SeedWatch {
                 probe.testPorts(environment, probe.mayBeCutOff(access));
             }
         }
+    }
+
+    /**
+     * From now on, contacts the seed addresses at which no member is known. A new member with a wrong seed name is there, and takes
+     * its start for the first one unless it is found within 30 s. Gossip rounds may never contact a silent seed node.
+     */
+    void searchNewcomers(Context context) {
+        search = TimerHandleFactory.setTimer(
+                context,
+                SEARCH_MILLIS,
+                () -> node.withState(access -> {
+                    MemberTable members = NodeInternals.of(node).members();
+                    probe.contactSilent(access.seedAddresses().stream()
+                            .filter(seed -> members.at(seed).findAny().isEmpty())
+                            .toList());
+                    searchNewcomers(context);
+                    return true;
+                }));
     }
 
     /** {@return whether one of these members has a seed address, or has taken over its port} */
@@ -92,8 +125,21 @@ final class SeedWatch {
                 1 + (int) Math.min(reached, dataPeers),
                 presence.isAlone(),
                 lookups.failed(),
-                lookups.areAllEmpty() && seeds.isEmpty() && presence.isAlone() ? lookups.empty() : List.of(),
+                lookups.areAllEmpty() && seeds.isEmpty() ? lookups.empty() : List.of(),
+                isKnownOnlyAsSeed(),
                 presence.silent(NodeInternals.of(node).seedsWithOtherSecret()),
                 silent.stream().anyMatch(NodeInternals.of(node).seedReplies()::isRejecting));
+    }
+
+    private boolean isKnownOnlyAsSeed() {
+        NodeInternals internals = NodeInternals.of(node);
+        NodeIdentity self = node.self();
+        return internals.directory().isEmpty()
+                && internals
+                        .members()
+                        .remembered()
+                        .map(Member::identity)
+                        .filter(known -> known.gossipAddress().equals(self.gossipAddress()))
+                        .allMatch(self::equals);
     }
 }

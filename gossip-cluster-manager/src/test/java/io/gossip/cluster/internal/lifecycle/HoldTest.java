@@ -44,6 +44,7 @@ class HoldTest {
                 others == Others.NONE && reached == 0,
                 words.contains("outage") ? List.of("shop:7280") : List.of(),
                 words.contains("unknown") ? List.of("shop:7280") : List.of(),
+                !words.contains("returning"),
                 addresses(words, "secret"),
                 words.contains("rejected"));
         Others gone = words.contains("crashed") ? Others.CRASHED : Others.GIVEN_UP;
@@ -102,6 +103,9 @@ class HoldTest {
             silent silent reached reached                | 0   | 0       | ever  | ever
             pending reached                              | 0   | ever    | ever  | ever
             unknown                                      | 0   | 30      | ever  | ever
+            unknown reached                              | 0   | 0       | 0     | 0
+            unknown serving                              | 0   | ever    | ever  | ever
+            unknown serving returning                    | 0   | 0       | 0     | 0
             outage                                       | 0   | ever    | ever  | ever
             outage reached                               | 0   | 0       | ever  | ever
             outage silent reached                        | 0   | ever    | ever  | ever
@@ -131,6 +135,7 @@ class HoldTest {
             pending           | 10.0.0.1:7280             | network              | start-hold=off
             outage            | shop:7280                 | DNS                  | start-hold=off
             unknown           | shop:7280                 | publishNotReady      | 30 s
+            unknown serving   | shop:7280                 | correct seed         | start-hold=off
             serving entries   | 10.0.0.8:7280             | peer-port            | start-hold=off
             serving voter     | 10.0.0.9:7280             | gossip group restart | start-hold=off
             lite silent       | 10.0.0.1:7280             | data member          | start-hold=off

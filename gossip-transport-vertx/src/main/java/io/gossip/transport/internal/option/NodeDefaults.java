@@ -35,7 +35,7 @@ public final class NodeDefaults {
     public static final int DEFAULT_RECEIVE_BUFFER_BYTES = 1024 * 1024;
     public static final boolean DEFAULT_LIFE_LINE = true;
     public static final boolean DEFAULT_SOLICITED_ANSWERS_ONLY = false;
-    public static final long DEFAULT_SEED_REFRESH_MILLIS = 60_000;
+    public static final long DEFAULT_SEED_REFRESH_MILLIS = 15_000;
     public static final Duration DEFAULT_LOCK_LEASE = Duration.ofSeconds(5);
     public static final Duration DEFAULT_SINGLETON_MAX_BLOCKED_TIME = Duration.ofSeconds(60);
     public static final StartHold DEFAULT_START_HOLD = StartHold.MEMBERS;
