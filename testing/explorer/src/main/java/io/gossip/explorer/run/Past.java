@@ -129,8 +129,8 @@ final class Past {
         long index = belowBoundary(300);
         simulation.timeline().note("skip to entry " + index + " of term " + TERM);
         atAll((member, access) -> {
-            Object client = Fields.get(node(member).group().orElseThrow(), "member", "client");
-            Fields.set(client, "nextNumber", belowBoundary(100));
+            Object window = Fields.get(node(member).group().orElseThrow(), "member", "client", "window");
+            Fields.set(window, "nextNumber", belowBoundary(100));
             RaftProbe.of(node(member)).ifPresent(raft -> raft.skipTo(TERM, index));
         });
         simulation.await(() -> replicas().stream().allMatch(replica -> replica.commitIndex() > index));
