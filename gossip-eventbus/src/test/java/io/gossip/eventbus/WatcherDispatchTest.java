@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -151,6 +152,18 @@ class WatcherDispatchTest {
         Waiting.until(() -> onContext(calls::size) == 1_000, () -> "the initial calls are missing");
 
         assertThat(bytesPerChange(offer)).isLessThan(alone + 5_000);
+    }
+
+    @Test
+    void theWatchersOfAThreadWithoutAContextShareOne() {
+        ServiceRegistry plain = ServiceRegistry.create(node.vertx);
+        List<Context> contexts = new CopyOnWriteArrayList<>();
+
+        plain.onProviders("s1", providers -> contexts.add(node.vertx.getOrCreateContext()));
+        plain.onProviders("s2", providers -> contexts.add(node.vertx.getOrCreateContext()));
+
+        Waiting.until(() -> contexts.size() == 2, () -> "an initial call is missing");
+        assertThat(contexts.get(1)).isSameAs(contexts.get(0));
     }
 
     @Test

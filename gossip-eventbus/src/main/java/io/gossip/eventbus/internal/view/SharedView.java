@@ -4,11 +4,13 @@ package io.gossip.eventbus.internal.view;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.Registration;
+import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,9 @@ final class SharedView {
     /** A duplicate of a context has the data of its original, but must run its own handlers. */
     private record Key(Context context, String addressPrefix) {}
 
+    /** The references are weak, so that a thread does not retain a closed Vert.x instance. */
+    private record ThreadContexts(ThreadLocal<WeakReference<Context>> all) {}
+
     private final Key key;
     private final Future<ClusterView> view;
     private int watchers;
@@ -40,10 +45,31 @@ final class SharedView {
             String addressPrefix,
             Function<ClusterView, Registration> subscribe,
             Handler<ClusterPicture> first) {
-        Context context = vertx.getOrCreateContext();
+        Context context = callerContext(vertx);
         Watcher watcher = new Watcher(context);
         context.runOnContext(now -> watcher.begin(of(vertx, new Key(context, addressPrefix)), subscribe, first));
         return watcher;
+    }
+
+    /** Vert.x gives a thread of the application a new context at each call. Here it keeps the first. */
+    private static Context callerContext(Vertx vertx) {
+        Context context = vertx.getOrCreateContext();
+        if (context.equals(Vertx.currentContext())) {
+            return context;
+        }
+        ThreadLocal<WeakReference<Context>> all = PerVertx.get(
+                        vertx,
+                        "contexts of watchers",
+                        ThreadContexts.class,
+                        () -> new ThreadContexts(new ThreadLocal<>()))
+                .all();
+        WeakReference<Context> reference = all.get();
+        Context first = reference == null ? null : reference.get();
+        if (first != null) {
+            return first;
+        }
+        all.set(new WeakReference<>(context));
+        return context;
     }
 
     private static SharedView of(Vertx vertx, Key key) {
