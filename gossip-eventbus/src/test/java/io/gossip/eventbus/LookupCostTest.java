@@ -61,6 +61,15 @@ class LookupCostTest {
     }
 
     @Test
+    void theOffersOfAMemberShareEqualMetadata() {
+        ProviderIndex index = PictureInternals.index(SMALL);
+
+        assertThat(index.metadata(SMALL.providers("s1").get(0)))
+                .isNotEmpty()
+                .isSameAs(index.metadata(SMALL.providers("s2").get(0)));
+    }
+
+    @Test
     void aScrapeDoesNotCountTheServicesAgain() {
         ProviderIndex index = PictureInternals.index(LARGE);
 

@@ -47,6 +47,13 @@ public record Listing(
         return isBusy == busy ? this : new Listing(provider, address, tls, metadata, registered, isBusy);
     }
 
+    /** {@return an equal listing that shares the metadata of another if it can} Most offers of a member have the same. */
+    Listing sharingMetadata(@Nullable Listing other) {
+        return other != null && other.metadata.equals(metadata)
+                ? new Listing(provider, address, tls, other.metadata, registered, busy)
+                : this;
+    }
+
     /** {@return whether it is an event bus service, which no list of servers may contain} */
     public boolean isBus() {
         return address == null && !registered;

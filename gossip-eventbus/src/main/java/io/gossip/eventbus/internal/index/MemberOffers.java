@@ -76,19 +76,25 @@ final class MemberOffers {
         List<Parsed> all = new ArrayList<>();
         for (KeyMutation entry : member.entries(OfferKey.PREFIX)) {
             if (entry.status() != EntryStatus.TOMBSTONE) {
-                all.add(parse(member.identity(), entry, earlier));
+                Listing previous =
+                        all.isEmpty() ? null : all.get(all.size() - 1).listing();
+                all.add(parse(member.identity(), entry, earlier, previous));
             }
         }
         return List.copyOf(all);
     }
 
-    private static Parsed parse(NodeIdentity member, KeyMutation entry, List<Parsed> earlier) {
+    private static Parsed parse(
+            NodeIdentity member, KeyMutation entry, List<Parsed> earlier, @Nullable Listing previous) {
         int at = PredicateBinarySearch.firstIndex(
                 0, earlier.size(), i -> Utf8.compare(earlier.get(i).entry().key(), entry.key()) >= 0);
         return at < earlier.size() && earlier.get(at).entry().equals(entry)
                 ? earlier.get(at)
                 : new Parsed(
-                        entry, OfferKey.read(member, entry.key(), entry.value()).orElse(null));
+                        entry,
+                        OfferKey.read(member, entry.key(), entry.value())
+                                .map(listing -> listing.sharingMetadata(previous))
+                                .orElse(null));
     }
 
     /** The key {@code service} is one of the offers, unless another duplicates it. */
