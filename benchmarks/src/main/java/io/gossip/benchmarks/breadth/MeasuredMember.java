@@ -49,19 +49,18 @@ public final class MeasuredMember {
         Operations operations = new Operations(vertx, Integer.parseInt(args[1]), Integer.parseInt(args[2]));
         Map<Long, Long> allocated = new HashMap<>();
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = input.readLine(); line != null; line = input.readLine()) {
-            String[] words = line.split(" ", -1);
-            try {
-                System.out.println(
-                        switch (words[0]) {
-                            case "allocated" -> allocatedBytes(allocated);
-                            case "heap" -> Heap.bytesAfterGc();
-                            default -> repeat(operations.named(words[0]), Long.parseLong(words[1]));
-                        });
-            } catch (RuntimeException failure) {
-                System.out.close(); // the threads of Vert.x keep the process alive
-                throw failure;
+        try {
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
+                String[] words = line.split(" ", -1);
+                long answer = switch (words[0]) {
+                    case "allocated" -> allocatedBytes(allocated);
+                    case "heap" -> Heap.bytesAfterGc();
+                    default -> repeat(operations.named(words[0]), Long.parseLong(words[1]));
+                };
+                System.out.println(answer);
             }
+        } finally {
+            System.out.close(); // reports a failure, after which the threads of Vert.x keep the process alive
         }
         vertx.close().await();
     }

@@ -21,8 +21,10 @@ public final class ReportGenerator {
     private static final String HEADLINES = "benchmarks/headlines.tsv";
     private static final String HIGHLIGHTS = "benchmarks/highlights.tsv";
     private static final String OMITTED = "benchmarks/omitted.tsv";
+
+    /** With {@code again}, a marker shows a result of the manual once more, with the columns that the manual omits. */
     private static final Pattern REGION =
-            Pattern.compile("(<!-- results: ([a-z0-9-]+) -->\n).*?(<!-- end -->)", Pattern.DOTALL);
+            Pattern.compile("(<!-- results: ([a-z0-9-]+)(?: again)? -->\n).*?(<!-- end -->)", Pattern.DOTALL);
 
     private final Path root;
 
