@@ -6,7 +6,6 @@ import io.gossip.core.engine.EngineStats;
 import io.gossip.core.engine.EngineStats.DatagramType;
 import io.gossip.core.engine.EngineStats.Traffic;
 import io.gossip.core.wire.DecodeError;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -58,12 +57,12 @@ public final class EngineCounters {
         return totals[counter.ordinal()];
     }
 
-    public Map<EngineCounter, Long> totals() {
+    private Map<EngineCounter, Long> totals() {
         Map<EngineCounter, Long> copy = new EnumMap<>(EngineCounter.class);
         for (EngineCounter counter : EngineCounter.values()) {
             copy.put(counter, get(counter));
         }
-        return Collections.unmodifiableMap(copy);
+        return copy;
     }
 
     public void received(DatagramType type, int bytes) {
