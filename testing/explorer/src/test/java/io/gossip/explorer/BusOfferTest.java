@@ -396,6 +396,24 @@ class BusOfferTest {
         });
     }
 
+    @Test
+    void aStopDoesNotWaitForTheBacklogOfAnotherDeployment() {
+        run(shop -> {
+            String jobs = shop.cluster.deploy(shop.one, context -> {
+                EventBus bus = context.owner().eventBus();
+                MessageConsumer<Object> consumer = bus.consumer("jobs", job -> {});
+                consumer.pause();
+                bus.publish("jobs", "job");
+                return registry(shop.one).offer("jobs", consumer);
+            });
+            Future<?> jobsStopped = shop.one.call(vertx -> vertx.undeploy(jobs));
+            Future<?> stockStopped = shop.one.call(vertx -> vertx.undeploy(shop.deployments.get(shop.one)));
+
+            assertThat(shop.cluster.millisUntil(stockStopped)).isLessThan(5_000L);
+            assertThat(shop.cluster.millisUntil(jobsStopped)).isGreaterThan(5_000L);
+        });
+    }
+
     /** The consumers pass their messages on, so that some are on their way to each of them at all times. */
     @Test
     void theStopOfOneOfTwoDeploymentsInAMemberLosesNoMessage() {

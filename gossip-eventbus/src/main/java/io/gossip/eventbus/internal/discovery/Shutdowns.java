@@ -74,6 +74,9 @@ final class Shutdowns {
 
     /** A server waits for the withdrawals on its port. If it has an offer of another deployment, that one shuts it down. */
     private Future<Void> shutDown(Claim claim) {
+        if (claim.offer.bus()) {
+            return Future.succeededFuture(); // a consumer has no port, and its withdrawal has ended it
+        }
         List<Claim> onPort = claims.select(other -> other.offer.port() == claim.offer.port() && !other.isActive());
         return all(onPort.stream().map(withdrawals::withdraw))
                 .compose(quiet -> all(claim.servers.stream()
