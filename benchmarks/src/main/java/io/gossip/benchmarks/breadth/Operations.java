@@ -21,6 +21,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -60,13 +61,11 @@ final class Operations {
             case "burst" -> () -> write(BURST);
             case "get" -> () -> service.get(key()).await();
             case "snapshot" -> after(() -> write(1), () -> service.snapshot().await());
-            case "next" -> thousand(() -> registry.next("s0").orElseThrow());
+            case "next" -> thousand(() -> require(registry.next("s0")));
             case "where-next" ->
-                thousand(() -> registry.where("version", "0").next("s0").orElseThrow());
-            case "offer-next" ->
-                after(() -> offer("s0"), () -> registry.next("s0").orElseThrow());
-            case "offer-owner" ->
-                after(() -> offer("s0"), () -> registry.owner("s0", "key").orElseThrow());
+                thousand(() -> require(registry.where("version", "0").next("s0")));
+            case "offer-next" -> after(() -> offer("s0"), () -> require(registry.next("s0")));
+            case "offer-owner" -> after(() -> offer("s0"), () -> require(registry.owner("s0", "key")));
             case "death-owner" -> deathAndOwner();
             case "call" -> this::call;
             case "offer-call" -> after(() -> offer("changing"), this::call);
@@ -80,6 +79,12 @@ final class Operations {
             case "map-get" -> pair()::reads;
             default -> throw new IllegalArgumentException("There is no operation '" + name + "'");
         };
+    }
+
+    private static void require(Optional<?> provider) {
+        if (provider.isEmpty()) {
+            throw new IllegalStateException("The service has no provider");
+        }
     }
 
     private static Runnable after(Runnable change, Runnable read) {
