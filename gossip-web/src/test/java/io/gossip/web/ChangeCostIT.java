@@ -5,6 +5,7 @@ import static io.gossip.web.WebFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
@@ -16,6 +17,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.client.HttpResponse;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,6 +77,28 @@ class ChangeCostIT {
 
         await(service.set("other3:a", "v"));
         assertThat(await(others.get(3)).bodyAsJsonObject().getJsonArray("keys")).hasSize(1);
+    }
+
+    /** Otherwise each poll could keep its own copy of all keys in the heap. */
+    @Test
+    void pollsThatAChangeDoesNotWakeLetGoOfTheOldValue() {
+        List<String> uris = List.of("/api/v1/members?on=data", "/api/v1/keys?on=data&prefix=other");
+        await(service.set("load", "old"));
+        WeakReference<KeyMutation> old = new WeakReference<>(await(service.snapshot())
+                .member("one")
+                .orElseThrow()
+                .entry("load")
+                .orElseThrow());
+        List<Future<HttpResponse<Buffer>>> polls = uris.stream().map(this::hold).toList();
+
+        await(service.set("load", "new"));
+
+        await("the old entry is collected", () -> {
+            uris.forEach(web::get); // the caches keep the last snapshot that was read
+            System.gc();
+            return old.get() == null;
+        });
+        assertThat(polls).noneMatch(Future::isComplete);
     }
 
     private List<Future<HttpResponse<Buffer>>> assertOthersAreFree(

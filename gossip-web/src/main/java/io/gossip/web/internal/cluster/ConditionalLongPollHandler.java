@@ -21,6 +21,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles conditional requests and long polls for data in the latest snapshot. The response is 304 if the client's
@@ -223,8 +224,10 @@ public final class ConditionalLongPollHandler {
         private final EntityTag tag;
         private final Function<ClusterPicture, DataSelection> selector;
         private Runnable recheck = () -> {};
-        private List<?> inputs;
         private Future<EntityTag> latest;
+
+        /** What {@link #latest} is computed from. Null once it is confirmed, so that a waiting poll retains no old snapshot. */
+        private @Nullable List<?> inputs;
 
         DataPoll(EntityTag tag, DataSelection tagged, Function<ClusterPicture, DataSelection> selector) {
             this.tag = tag;
@@ -248,7 +251,10 @@ public final class ConditionalLongPollHandler {
                     return false;
                 }
                 DataSelection selection = selector.apply(picture);
-                if (!selection.inputs().equals(inputs)) {
+                if (selection.inputs().equals(inputs)) {
+                    inputs = null;
+                    latest = Future.succeededFuture(tag); // the computed one can refer to its selection
+                } else {
                     inputs = selection.inputs();
                     latest = dataTags.of(picture, selection);
                     latest.onComplete(computed -> recheck.run());
