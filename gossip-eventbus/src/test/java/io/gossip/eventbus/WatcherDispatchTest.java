@@ -8,6 +8,7 @@ import io.gossip.testkit.RandomSeed;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -191,6 +192,60 @@ class WatcherDispatchTest {
 
         assertThat(onContext(() -> List.copyOf(calls))).containsExactly("second", "second", "third", "third");
         assertThat(onContext(failures::size)).isEqualTo(1);
+    }
+
+    @Test
+    void aWatcherWithAMissingClassDoesNotHideAChangeFromTheOthers() {
+        assertOthersSurvive(new NoClassDefFoundError("expected"));
+    }
+
+    /** Handlers in Kotlin can throw one. */
+    @Test
+    void aWatcherWithACheckedExceptionDoesNotStopTheOthers() {
+        assertOthersSurvive(new IOException("expected"));
+    }
+
+    private void assertOthersSurvive(Throwable failure) {
+        node.restart(LargeCluster.of(1));
+        ServiceRegistry plain = ServiceRegistry.create(node.vertx);
+        List<Throwable> failures = new ArrayList<>();
+        context.exceptionHandler(failures::add);
+        onContext(() -> List.of(
+                plain.onProviders("s1", providers -> {
+                    if (!calls.isEmpty()) {
+                        WatcherDispatchTest.<RuntimeException>throwAs(failure);
+                    }
+                }),
+                plain.onProviders("s1", providers -> calls.add("second"))));
+        Waiting.until(() -> onContext(calls::size) == 1, () -> "the initial call is missing");
+
+        node.publish(LargeCluster.offer(node.actual, "s1", 1));
+        Waiting.until(() -> onContext(failures::size) == 1, () -> "the failure was not reported");
+
+        assertThat(onContext(calls::size)).isEqualTo(2);
+        assertThat(onContext(() -> List.copyOf(failures))).containsExactly(failure);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E extends Throwable> void throwAs(Throwable failure) throws E {
+        throw (E) failure;
+    }
+
+    @Test
+    void aNewWatcherDoesNotGetTheProvidersOfAStoppedMemberFromAnOlderWatcher() {
+        node.restart(LargeCluster.of(1));
+        ServiceRegistry plain = ServiceRegistry.create(node.vertx);
+        Registration older = onContext(() -> plain.onProviders("s1", providers -> calls.add("older")));
+        Waiting.until(() -> onContext(calls::size) == 1, () -> "the initial call is missing");
+        node.publisher().leave();
+
+        onContext(() -> plain.onProviders("s1", providers -> calls.add("newer " + providers.size())));
+        older.close();
+        onContext(calls::size); // both have taken effect
+        node.restart(Samples.alone(0));
+
+        Waiting.until(() -> onContext(calls::size) > 1, () -> "the initial call is missing");
+        assertThat(onContext(() -> List.copyOf(calls))).containsExactly("older", "newer 0");
     }
 
     /** The fault was that each write after an offer rebuilt the index, as long as the watcher was behind. */

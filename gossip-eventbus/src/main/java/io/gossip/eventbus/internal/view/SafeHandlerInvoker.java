@@ -17,10 +17,14 @@ final class SafeHandlerInvoker {
     <T> void call(Handler<? super T> handler, T value) {
         try {
             handler.handle(value);
-        } catch (RuntimeException | AssertionError | StackOverflowError failure) {
-            context.runOnContext(nothing -> {
-                throw failure;
-            });
+        } catch (Throwable failure) { // any other handler would miss this change for good
+            context.runOnContext(nothing -> SafeHandlerInvoker.<RuntimeException>rethrow(failure));
         }
+    }
+
+    /** Throws even a checked exception as it is, which a handler in another language can have thrown. */
+    @SuppressWarnings("unchecked")
+    private static <E extends Throwable> void rethrow(Throwable failure) throws E {
+        throw (E) failure;
     }
 }

@@ -4,6 +4,8 @@ package io.gossip.eventbus.internal.view;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.Registration;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -74,7 +76,7 @@ final class SharedView {
 
     private static SharedView of(Vertx vertx, Key key) {
         SharedView shared = key.context().get(key);
-        if (shared == null) {
+        if (shared == null || shared.isOutdated(vertx)) {
             shared = new SharedView(vertx, key);
             if (key.context().threadingModel() != ThreadingModel.VIRTUAL_THREAD) {
                 key.context().put(key, shared);
@@ -83,9 +85,18 @@ final class SharedView {
         return shared;
     }
 
+    /** A view keeps the last snapshot of a member that has stopped, but a new watcher must wait for the next member. */
+    private boolean isOutdated(Vertx vertx) {
+        return view.isComplete()
+                && VertxLocalMemberRegistry.latest(vertx, new GossipAddresses(key.addressPrefix()))
+                        .isEmpty();
+    }
+
     private void release() {
         if (--watchers == 0) {
-            key.context().remove(key);
+            if (equals(key.context().get(key))) {
+                key.context().remove(key);
+            }
             view.onSuccess(ClusterView::close);
         }
     }
