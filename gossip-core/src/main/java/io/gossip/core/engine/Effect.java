@@ -113,7 +113,7 @@ public sealed interface Effect {
     /**
      * A message for operators. It is produced once per change of state, address or name, and not per round or datagram.
      * At most five of each kind are produced per minute. The fifth says that those of the next minute are only counted
-     * in {@link EngineStats#noticesWithheld()}.
+     * in {@link EngineCounter#NOTICES_WITHHELD}.
      *
      * @param kind the subject of the notice
      * @param text one line for the log
