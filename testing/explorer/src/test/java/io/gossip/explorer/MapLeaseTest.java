@@ -148,6 +148,21 @@ class MapLeaseTest {
     }
 
     @Test
+    void aMemberStaysReadyBesideAPausedOneWhenTheThirdLeaves() {
+        run(fleet -> {
+            fleet.data.get(2).pause();
+            fleet.data.get(1).stop();
+
+            for (int i = 0; i < 40; i++) {
+                fleet.simulation.sleep(ofMillis(500));
+                assertThat(Health.isReady(problems(fleet.data.get(0))))
+                        .as("ready at step %d", i)
+                        .isTrue();
+            }
+        });
+    }
+
+    @Test
     void aFullMemberDoesNotAnswerForAnEntryThatItHasDropped() {
         Fleet.run(1, fleet -> {
             fleet.options.setExpectedMembers(null).setMaxMapBytes(1L << 20);
