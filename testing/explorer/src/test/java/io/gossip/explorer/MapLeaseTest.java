@@ -162,6 +162,56 @@ class MapLeaseTest {
         });
     }
 
+    @ParameterizedTest(name = "{0} members after {1} s")
+    @CsvSource({"1, 0", "1, 12", "2, 12", "3, 4"})
+    void membersThatJoinAMinorityDoNotMakeItAMajority(int count, int seconds) {
+        run(fleet -> {
+            put(fleet, fleet.data.get(0), "old");
+            List<Host> hosts =
+                    Stream.generate(() -> fleet.newHost("data")).limit(count).toList();
+            Fault partition = fleet.simulation
+                    .network()
+                    .partition(
+                            List.of(fleet.data.get(0).host(), fleet.data.get(1).host()));
+            Future<Void> write = write(fleet.data.get(0), "new");
+            fleet.simulation.sleep(ofSeconds(seconds));
+
+            List<Member> added = hosts.stream().map(fleet::launch).toList();
+            added.forEach(member -> fleet.simulation.await(member.ready()));
+            fleet.simulation.await(write);
+            List<Member> minority =
+                    Stream.concat(Stream.of(fleet.data.get(2)), added.stream()).toList();
+            List<Future<String>> reads =
+                    minority.stream().map(MapLeaseTest::read).toList();
+            fleet.simulation.sleep(ofSeconds(3));
+
+            assertThat(reads).as(fleet.simulation.timeline()::toString).noneMatch(Future::isComplete);
+            assertThat(minority).noneMatch(member -> Health.isReady(problems(member)));
+
+            partition.end();
+            assertThat(reads).allMatch(read -> "new".equals(fleet.simulation.await(read)));
+            fleet.simulation.sleep(ofSeconds(15));
+            assertThat(minority).allMatch(member -> Health.isReady(problems(member)));
+        });
+    }
+
+    @Test
+    void theReplacementOfTwoLostMachinesServesWithTheSurvivor() {
+        run(fleet -> {
+            put(fleet, fleet.data.get(0), "old");
+            fleet.data.subList(0, 2).forEach(member -> member.host().powerOff());
+            fleet.simulation.sleep(ofSeconds(12));
+            Member replacement = fleet.launch(fleet.newHost("data"));
+            fleet.simulation.await(replacement.ready());
+
+            Future<String> read = read(replacement);
+            fleet.simulation.sleep(ofSeconds(24));
+
+            assertThat(read.result()).isEqualTo("old");
+            assertThat(Health.isReady(problems(replacement))).isTrue();
+        });
+    }
+
     @Test
     void aFullMemberDoesNotAnswerForAnEntryThatItHasDropped() {
         Fleet.run(1, fleet -> {

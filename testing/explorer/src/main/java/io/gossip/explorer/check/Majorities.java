@@ -7,6 +7,7 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Action;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -17,12 +18,15 @@ import org.jspecify.annotations.Nullable;
  * The majorities of the data members, on which the eventually consistent maps rely. A member without one waits. A read can miss an
  * acknowledged write only if the majorities of the reader and the writer need not overlap.
  */
-record Majorities(History history, Faults faults) {
+record Majorities(History history, Faults faults, List<Join> strandedJoins) {
     /** A member that was lost in silence counts for this much running time. It includes the margin beyond the promised outage. */
     private static final long LOST_MILLIS = 36_000;
 
     /** A member must hear that another has become ready, finish a round with it, and update its health at the next tick. */
     private static final long NEW_MAJORITY_MILLIS = 300;
+
+    /** A new member must hear that its source has a majority again, finish a round, and announce its vote. */
+    private static final long NEW_VOTE_MILLIS = 1_000;
 
     private static final Set<Action> BREAK_CONNECTIONS = EnumSet.of(Action.BLOCK_PEER_PORT, Action.DROP_CONNECTION);
 
@@ -31,14 +35,52 @@ record Majorities(History history, Faults faults) {
     /** The data members that a member certainly reaches, including itself, and those that it may miss. */
     private record Count(int reached, int missing) {}
 
+    /** The join of a member beside one that may have lacked a majority. */
+    record Join(Life newcomer, Life source) {}
+
+    Majorities(History history, Faults faults) {
+        this(history, faults, new ArrayList<>());
+        List<Life> lives = history.dataLives().stream()
+                .filter(life -> life.ready < life.ended)
+                .sorted(Comparator.comparingDouble(life -> life.ready))
+                .toList();
+        for (Life newcomer : lives) {
+            for (Life source : lives) {
+                Join join = new Join(newcomer, source);
+                if (source.ready < newcomer.ready
+                        && source.ended > newcomer.started
+                        && faults.areConnected(source, newcomer, newcomer.ready, newcomer.ready)
+                        && isStranded(join, newcomer.started, newcomer.ready)) {
+                    strandedJoins.add(join);
+                }
+            }
+        }
+    }
+
+    /** {@return whether the source of a join may lack a majority among the members that served before the newcomer} */
+    private boolean isStranded(Join join, double from, double to) {
+        Count count = count(join.source(), from, to, Math.min(from, Math.nextDown(join.newcomer().ready)));
+        return count.reached() <= count.missing();
+    }
+
+    /** {@return whether a member has joined beside one without a majority, which may still lack it} It then has no vote, and waits too. */
+    private boolean inheritsMinority(Life life, double from, double to) {
+        return from <= life.ready + LOST_MILLIS + NEW_VOTE_MILLIS
+                && strandedJoins.stream()
+                        .anyMatch(join -> join.newcomer().equals(life) && isStranded(join, from - NEW_VOTE_MILLIS, to));
+    }
+
     /** {@return whether a member may have reached no more than half of the data members at some time in an interval} */
     boolean lacksMajority(Life life, double from, double to) {
         Count count = count(life, from, to, from);
-        return count.reached() <= count.missing();
+        return count.reached() <= count.missing() || inheritsMinority(life, from, to);
     }
 
     /** {@return whether that may fail its readiness at a time} One of a pair stays ready while the other is silent, but not if only their peer port fails. */
     boolean mayBeUnready(Life life, double time) {
+        if (inheritsMinority(life, time, time)) {
+            return true;
+        }
         Count count = count(life, time, time, time - NEW_MAJORITY_MILLIS);
         return count.reached() <= count.missing()
                 && (count.missing() > 1
@@ -59,7 +101,7 @@ record Majorities(History history, Faults faults) {
                 missing += mayStillCount(life, other, from) ? 1 : 0;
             } else if (!faults.areConnected(life, other, from, to)) {
                 missing++;
-            } else if (other.serves(readyBy, to) && life.meeting(other) <= from) {
+            } else if (other.serves(readyBy, to) && life.meeting(other) <= from && !inheritsMinority(other, from, to)) {
                 reached++;
             }
         }

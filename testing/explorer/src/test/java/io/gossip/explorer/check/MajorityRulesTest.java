@@ -222,15 +222,16 @@ class MajorityRulesTest extends ForgedHistory {
     }
 
     @Test
-    void readinessFollowsAMajorityThatANewMemberRestoresWithinAMoment() {
+    void aNewMemberRestoresNoMajorityButWaitsWithItsSource() {
         history.isOrdinary = true;
         end(start(4, 0), 50, Ending.CRASHED);
         end(three, 50, Ending.CRASHED);
         Life fifth = start(5, 55);
-        history.probes.add(new Probe(one, fifth.ready + 299, false, false, true, List.of("missing_data")));
+        history.probes.add(new Probe(one, 86_000, false, false, true, List.of("missing_data")));
+        history.probes.add(new Probe(fifth, 87_000, false, false, true, List.of("missing_data")));
         assertExcused(Checker.HEALTH_UP, Reason.NO_MAJORITY);
 
-        history.probes.add(new Probe(one, fifth.ready + 300, false, false, true, List.of("missing_data")));
+        history.probes.add(new Probe(fifth, 87_001, false, false, true, List.of("missing_data")));
         assertFails(Checker.HEALTH_UP);
     }
 

@@ -50,6 +50,9 @@ final class Party {
     /** Whether it is known to have completed its join. This never becomes false again. */
     boolean isReady;
 
+    /** Whether it has reported on the current link that it lacks a majority. */
+    boolean isStranded;
+
     /** The running time of its last message, or of its admission. */
     long heardAtMillis;
 
@@ -102,9 +105,17 @@ final class Party {
     /** Replaces the link. The open question ends with the old one, and the first pull on the new one covers its answer. */
     void setLink(@Nullable Link current) {
         link = current;
+        isStranded = false;
         question = null;
         answer = null;
         askedRound = answeredRound;
+    }
+
+    /** Has the party asked again, because it now counts, and may have answered before it had caught up. */
+    void discardAnswers() {
+        askedRound = 0;
+        answeredRound = 0;
+        question = question == null ? null : new Question(0, question.askedAtMillis());
     }
 
     /** {@return whether this is a member of 0.9.0 that counts as having answered} It cannot be asked. */

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * by their {@link Standing}, and then by age. A member without a majority that cannot reach the first one stands aside, which leaves
  * the first one's side a majority of the rest. Nobody takes a vote away: each member gives up only its own.
  *
+ * <p>A new member does not know the voters that are silent. So one that joins beside a voter without a majority stands aside too, and
+ * does not count that voter until it has a majority again. New members therefore cannot turn a minority into a majority.
+ *
  * <p>A member of 0.9.0 cannot be outvoted: behind a blocked port, it stays ready and serves what it has. So no majority counts beside it.
  */
 final class Quorum {
@@ -117,7 +120,8 @@ final class Quorum {
         int lead = self.standing == Standing.ASIDE ? 0 : 1;
         for (Party party : parties.values()) {
             if (isVoter(party) || (countsUnready && !party.isReady)) {
-                lead += condition.test(party) ? 1 : -1;
+                boolean isVoid = party.isStranded && self.standing == Standing.ASIDE;
+                lead += !isVoid && condition.test(party) ? 1 : -1;
             }
         }
         return lead > 0 && !yieldsToLegacy;
@@ -135,6 +139,11 @@ final class Quorum {
     /** {@return whether a majority was in contact at the last review} The partner in a pair is, until it is dropped or blocked. */
     boolean isInContact() {
         return isInContact;
+    }
+
+    /** {@return whether a member that joins now may be joining a minority} A join beside silent members can end before the contact does. */
+    boolean mayLackMajority(long nowMillis) {
+        return !isInContact || !(isPair() || isMajority(party -> nowMillis - party.heardAtMillis < OUTLAST_MILLIS));
     }
 
     /** {@return whether the failure detector decides about the only other ready member} */
@@ -255,6 +264,11 @@ final class Quorum {
                 .min(BY_RANK)
                 .filter(first -> first.contact == Contact.BLOCKED)
                 .isPresent();
+    }
+
+    /** Makes a joining member stand aside, until it has caught up with a majority of the voters. */
+    void withholdVote() {
+        self.standing = Standing.ASIDE;
     }
 
     /** Ends standing aside. This member must have caught up with a majority of the voters, if there are any. */

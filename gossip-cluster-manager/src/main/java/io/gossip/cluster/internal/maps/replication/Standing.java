@@ -12,6 +12,6 @@ public enum Standing {
     /** The usual state. */
     LEVEL,
 
-    /** It has given up its vote, so that the side which it cannot reach has a majority. */
+    /** It has given up its vote, so that the side which it cannot reach has a majority, or has joined a side without one. */
     ASIDE
 }
