@@ -135,8 +135,8 @@ final class AntiEntropyPullSession {
             }
             send(check);
         }
-        if (isFinished() && !hasRejected) {
-            store.seen().advance(peerSeen.toMap());
+        if (isFinished()) {
+            (hasRejected ? store.dropped().covered() : store.seen()).advance(peerSeen.toMap());
         }
     }
 

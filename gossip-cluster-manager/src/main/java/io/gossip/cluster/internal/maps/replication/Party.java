@@ -24,6 +24,9 @@ final class Party {
         /** {@return whether this member has pulled from the party, since the link opened and since its own last pause} */
         boolean isCurrent();
 
+        /** {@return whether a pull has begun and ended since the party's last answer} */
+        boolean hasPulledSinceAnswer();
+
         /** {@return whether the party acknowledged a write on this connection} */
         boolean hasDelivered(long sequence);
 
@@ -80,9 +83,6 @@ final class Party {
 
     @Nullable
     Answer answer;
-
-    /** What the party has reported and this member could not catch up with, because it is full. Later answers do not repeat it. */
-    Map<Long, Long> unseen = Map.of();
 
     long askedRound;
     long answeredRound;

@@ -15,6 +15,7 @@ public final class DroppedKeys {
 
     private final Map<Long, Long> timestampsByHash = new ConcurrentHashMap<>();
     private final long maxKeys;
+    private VersionVector covered = new VersionVector();
 
     /** Whether there were too many keys to remember, so that any may be among them. */
     private volatile boolean hasOverflowed;
@@ -47,6 +48,11 @@ public final class DroppedKeys {
         return hasOverflowed || (!timestampsByHash.isEmpty() && timestampsByHash.containsKey(RemovalRecords.hash(key)));
     }
 
+    /** {@return the writes beyond the store's version vector that are all either stored or among these keys} */
+    public VersionVector covered() {
+        return covered;
+    }
+
     public boolean isEmpty() {
         return !hasOverflowed && timestampsByHash.isEmpty();
     }
@@ -55,5 +61,6 @@ public final class DroppedKeys {
     public void clear() {
         timestampsByHash.clear();
         hasOverflowed = false;
+        covered = new VersionVector();
     }
 }

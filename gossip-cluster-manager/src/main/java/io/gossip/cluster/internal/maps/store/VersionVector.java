@@ -42,6 +42,13 @@ public final class VersionVector {
                 .allMatch(seen -> seen.getValue() <= sequences.getOrDefault(seen.getKey(), forgotten));
     }
 
+    /** {@return the part of another vector that has not been seen} */
+    Map<Long, Long> lackedOf(Map<Long, Long> other) {
+        Map<Long, Long> lacked = new HashMap<>(other);
+        lacked.entrySet().removeIf(seen -> seen.getValue() <= sequences.getOrDefault(seen.getKey(), Long.MIN_VALUE));
+        return lacked;
+    }
+
     /** Records that all writes of an origin up to a sequence have been seen. */
     public void advance(long origin, long sequence) {
         Long key = origin;

@@ -149,13 +149,14 @@ class LeasedReplicasTest {
     }
 
     @Test
-    void aFullMemberMakesNoMajorityForAWriteThatItCannotReport() {
+    void aFullMemberReportsAWriteForWhichItHasMadeTheMajority() {
         List<Member> members = start(2);
         Member writer = members.get(0);
         Member full = addFullMember(writer);
         cluster.block(writer, members.get(1));
 
-        assertThat(writer.write("key", null)).isEqualTo(WriteReplicationOutcome.TIMED_OUT);
+        assertThat(writer.write("key", null)).isEqualTo(WriteReplicationOutcome.REPLICATED);
+        assertThat(members.get(1).read("key")).isNull();
 
         writer.write("first", null);
         cluster.run(60_000);
@@ -165,7 +166,7 @@ class LeasedReplicasTest {
     }
 
     @Test
-    void aFullMemberReadsOnlyWhenAllOthersHaveAnswered() {
+    void aFullMemberCatchesUpWithAMajorityBeforeItReads() {
         Member writer = start(2).get(0);
         Member full = addFullMember(writer);
         cluster.run(2_000);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReadLeasesTest {
     private final VersionVector seen = new VersionVector();
     private final Quorum quorum = new Quorum(QuorumTest.member(5));
-    private final ReadLeases leases = new ReadLeases(quorum, seen::includes, () -> false);
+    private final ReadLeases leases = new ReadLeases(quorum, seen::includes);
     private final Peer b = new Peer(1);
     private final Peer c = new Peer(2);
 
@@ -28,6 +28,7 @@ class ReadLeasesTest {
         final List<Boolean> questions = new ArrayList<>();
 
         boolean isCurrent = true;
+        boolean hasPulledSinceAnswer;
         long deliveredSequence;
         int pulls;
 
@@ -46,6 +47,11 @@ class ReadLeasesTest {
         @Override
         public boolean isCurrent() {
             return isCurrent;
+        }
+
+        @Override
+        public boolean hasPulledSinceAnswer() {
+            return hasPulledSinceAnswer;
         }
 
         @Override
@@ -145,6 +151,18 @@ class ReadLeasesTest {
     }
 
     @Test
+    void anAnswerCountsAfterAPullThatCouldNotAdvanceTheVersionVector() {
+        long round = beginOperation(0);
+        b.answer(Map.of(7L, 3L), 0);
+        assertThat(leases.finishedRound()).isLessThan(round);
+
+        b.hasPulledSinceAnswer = true;
+        leases.advance(100);
+
+        assertThat(leases.finishedRound()).isEqualTo(round);
+    }
+
+    @Test
     void aRestartEndsTheLeasesAndDiscardsTheAnswersThatAreUnderWay() {
         obtainLeases();
         leases.renew(200);
@@ -240,7 +258,7 @@ class ReadLeasesTest {
         "1, 1, 0, 900, 0,   true",
         "1, 1, 1, 0,   0,   true",
         "0, 0, 0, 0,   920, false",
-        "0, 1, 0, 0,   920, false",
+        "0, 1, 0, 0,   920, true",
         "0, 1, 1, 0,   0,   true"
     })
     void aWriteCompletesWithoutAPartyOnlyAfterItsLeaseAndWithAMajority(
