@@ -9,6 +9,7 @@ import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.core.engine.ClusterAccess;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -23,6 +24,7 @@ import io.vertx.core.shareddata.Counter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -183,6 +185,39 @@ class StartHoldTest {
             assertThat(cluster.secondsUntilReady(cluster.start(2))).isLessThan(20);
             cluster.assertDataAt(cluster.member(3));
         });
+    }
+
+    /** Only a member with a hold searches. */
+    @Test
+    void theSearchForNewMembersSkipsTheSecondAddressesOfDualStackSeeds() {
+        long withoutSearch = idleDatagramsWithDualStackSeeds(StartHold.OFF);
+
+        assertThat(idleDatagramsWithDualStackSeeds(StartHold.MEMBERS)).isLessThan(withoutSearch * 105 / 100);
+    }
+
+    private static long idleDatagramsWithDualStackSeeds(StartHold level) {
+        AtomicLong sent = new AtomicLong();
+        run(level, cluster -> {
+            List<String> seeds = IntStream.range(0, 3)
+                    .boxed()
+                    .flatMap(i -> Stream.of(cluster.hosts.get(i).gossipAddress(), "[2001:db8::" + i + "]:7280"))
+                    .toList();
+            cluster.options
+                    .setExpectedMembers(null)
+                    .setListenAddress("[::]:7280")
+                    .setSeedNodes(List.of())
+                    .setSeedSource(vertx -> Future.succeededFuture(seeds));
+            for (int i = 0; i < 3; i++) {
+                cluster.options.setAdvertiseAddress(cluster.hosts.get(i).gossipAddress());
+                cluster.start(i);
+            }
+            cluster.members.forEach(cluster::secondsUntilReady);
+            cluster.sleep(30);
+            long before = cluster.sentDatagrams();
+            cluster.sleep(60);
+            sent.set(cluster.sentDatagrams() - before);
+        });
+        return sent.get();
     }
 
     @Test
@@ -474,6 +509,15 @@ class StartHoldTest {
             sleep(8);
             put(SESSIONS, "session", "user");
             assertThat(increment(member(0))).isEqualTo(1);
+        }
+
+        long sentDatagrams() {
+            return members.stream()
+                    .map(member -> simulation.await(member.call(
+                            vertx -> Objects.requireNonNull(member.node()).withState(ClusterAccess::stats))))
+                    .flatMap(stats -> stats.sent().values().stream())
+                    .mapToLong(traffic -> traffic.datagrams())
+                    .sum();
         }
 
         int sessionsAt(Member member) {
