@@ -13,6 +13,9 @@ import java.util.List;
  * Each result replaces the previous one. If the source throws, fails or takes more than 10 s, the node logs a warning,
  * keeps the previous seeds and asks again later. A late result is used when it arrives, unless there is a newer one.
  *
+ * <p>An empty list looks like a wrong seed name, so it can {@linkplain StartHold#MEMBERS hold} a cluster manager's
+ * start. For a member that needs no seeds, return its own address instead.
+ *
  * <p><b>Threads:</b> called on an event loop of Vert.x, so it must not block. The future may complete on any thread.
  *
  * @see GossipNodeOptions#setSeedSource
