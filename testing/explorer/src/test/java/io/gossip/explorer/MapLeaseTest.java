@@ -17,6 +17,8 @@ import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
 import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -192,6 +194,43 @@ class MapLeaseTest {
             assertThat(reads).allMatch(read -> "new".equals(fleet.simulation.await(read)));
             fleet.simulation.sleep(ofSeconds(15));
             assertThat(minority).allMatch(member -> Health.isReady(problems(member)));
+        });
+    }
+
+    @ParameterizedTest(name = "killed: {0}, healed: {1}")
+    @CsvSource({"true, true", "false, true", "true, false"})
+    void theReplacementOfACutOffMemberWaitsInItsPlace(boolean isKilled, boolean isHealed) {
+        run(fleet -> {
+            put(fleet, fleet.data.get(0), "old");
+            Host host = fleet.newHost("data");
+            Fault partition = fleet.simulation
+                    .network()
+                    .partition(
+                            List.of(fleet.data.get(0).host(), fleet.data.get(1).host()));
+            put(fleet, fleet.data.get(0), "new");
+            fleet.simulation.sleep(ofSeconds(2));
+            Member replacement = fleet.launch(host);
+            fleet.simulation.await(replacement.ready());
+
+            List<Future<String>> reads = new ArrayList<>(List.of(read(replacement)));
+            if (isKilled) {
+                fleet.data.get(2).kill();
+            } else {
+                fleet.simulation.await(fleet.data.get(2).stop());
+            }
+            for (int i = 0; i < 300; i++) {
+                reads.add(read(replacement));
+                fleet.simulation.sleep(Duration.ofMillis(10));
+                assertThat(Health.isReady(problems(replacement))).isFalse();
+            }
+            assertThat(reads).as(fleet.simulation.timeline()::toString).noneMatch(Future::isComplete);
+
+            if (isHealed) {
+                partition.end();
+            }
+            assertThat(reads).allMatch(read -> (isHealed ? "new" : "old").equals(fleet.simulation.await(read)));
+            fleet.simulation.sleep(ofSeconds(15));
+            assertThat(Health.isReady(problems(replacement))).isTrue();
         });
     }
 

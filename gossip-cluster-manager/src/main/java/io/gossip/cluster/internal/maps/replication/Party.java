@@ -53,7 +53,7 @@ final class Party {
     /** Whether it is known to have completed its join. This never becomes false again. */
     boolean isReady;
 
-    /** Whether it has reported on the current link that it lacks a majority. */
+    /** Whether it has reported on the latest link that it lacks a majority. */
     boolean isStranded;
 
     /** The running time of its last message, or of its admission. */
@@ -105,7 +105,7 @@ final class Party {
     /** Replaces the link. The open question ends with the old one, and the first pull on the new one covers its answer. */
     void setLink(@Nullable Link current) {
         link = current;
-        isStranded = false;
+        isStranded &= current == null;
         question = null;
         answer = null;
         askedRound = answeredRound;

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * the first one's side a majority of the rest. Nobody takes a vote away: each member gives up only its own.
  *
  * <p>A new member does not know the voters that are silent. So one that joins beside a voter without a majority stands aside too, and
- * does not count that voter until it has a majority again. New members therefore cannot turn a minority into a majority.
+ * does not count that voter until it has a majority again. If that voter ends first, the new member waits in its place. New members therefore
+ * cannot turn a minority into a majority.
  *
  * <p>A member of 0.9.0 cannot be outvoted: behind a blocked port, it stays ready and serves what it has. So no majority counts beside it.
  */
@@ -65,6 +66,10 @@ final class Quorum {
     /** The writes up to this sequence precede the last time at which this member stood aside, so they put it ahead of nobody. */
     private long yieldedSequence;
 
+    /** The time until which a member that has joined a minority waits for voters that it does not know. */
+    private long inheritedWaitEndMillis;
+
+    private long reviewedAtMillis;
     private boolean awaitsPulls;
     private long pullsDueMillis;
     private boolean isNoticeOpen;
@@ -186,6 +191,7 @@ final class Quorum {
      * @return whether a party was dropped
      */
     boolean review(long completedSequence, long nowMillis) {
+        reviewedAtMillis = nowMillis;
         isNoticeOpen &= nowMillis < noticeEndMillis;
         awaitsPulls &= nowMillis < pullsDueMillis;
         parties.values().forEach(party -> noteIfOutlasted(party, nowMillis));
@@ -210,7 +216,7 @@ final class Quorum {
         }
         if (self.standing != Standing.ASIDE) {
             self.standing = isAhead ? Standing.AHEAD : Standing.LEVEL;
-        } else if (parties.values().stream().noneMatch(Quorum::isVoter) && isOldest()) {
+        } else if (parties.values().stream().noneMatch(Quorum::isVoter) && isOldest() && !outlivesItsSource()) {
             takeVote(); // the side that served has ended
         }
         boolean isPair = isPair();
@@ -266,13 +272,37 @@ final class Quorum {
                 .isPresent();
     }
 
-    /** Makes a joining member stand aside, until it has caught up with a majority of the voters. */
-    void withholdVote() {
+    /**
+     * Makes a joining member stand aside, until it has caught up with a majority of the voters.
+     *
+     * @param remainingMillis the time for which its source still waits for the silent voters
+     */
+    void withholdVote(int remainingMillis, long nowMillis) {
         self.standing = Standing.ASIDE;
+        inheritedWaitEndMillis =
+                Math.max(inheritedWaitEndMillis, nowMillis + Math.min(remainingMillis, PARTITION_MILLIS));
+    }
+
+    /** {@return whether this member has joined a minority whose voters have ended, and still waits for the majority in their place} */
+    boolean outlivesItsSource() {
+        return reviewedAtMillis < inheritedWaitEndMillis
+                && parties.values().stream().noneMatch(Quorum::isVoter);
+    }
+
+    /** {@return the time from the last review until the voters that were silent then are behind a long partition} */
+    int millisUntilLongPartition() {
+        long endMillis = reviewedAtMillis;
+        for (Party party : parties.values()) {
+            if (isVoter(party) && reviewedAtMillis - party.heardAtMillis >= OUTLAST_MILLIS) {
+                endMillis = Math.max(endMillis, party.heardAtMillis + PARTITION_MILLIS);
+            }
+        }
+        return (int) (endMillis - reviewedAtMillis);
     }
 
     /** Ends standing aside. This member must have caught up with a majority of the voters, if there are any. */
     void takeVote() {
         self.standing = Standing.LEVEL;
+        inheritedWaitEndMillis = 0;
     }
 }

@@ -41,7 +41,7 @@ class ReplicationCodecTest {
                 new ReplicationMessage.Ask(true, 2),
                 new ReplicationMessage.Answer(900, Map.of(-1L, 2L)),
                 new ReplicationMessage.Missed(-5),
-                new ReplicationMessage.Stranded(true),
+                new ReplicationMessage.Stranded(true, 258),
                 new ReplicationMessage.SyncRequest(hashes),
                 new ReplicationMessage.SyncPlan(buckets, Map.of(-1L, 2L, 3L, 4L)),
                 new ReplicationMessage.Fetch(buckets, new long[] {-4, 8}),
@@ -111,8 +111,8 @@ class ReplicationCodecTest {
                 .isEqualTo("10" + "00000384" + "00000002" + "0000000000000001" + "0000000000000002");
         assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Missed(1))))
                 .isEqualTo("11" + "0000000000000001");
-        assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Stranded(true))))
-                .isEqualTo("1201");
+        assertThat(HexFormat.of().formatHex(bytes(new ReplicationMessage.Stranded(true, 258))))
+                .isEqualTo("120100000102");
         assertThat(VALUE.key().bucket()).isEqualTo(1957);
         assertThat(VALUE.fingerprint()).isEqualTo(0x1fa870696fac19caL);
     }
