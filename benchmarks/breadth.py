@@ -80,6 +80,14 @@ def poll(path):
     return requests(lambda server: server.get(path(server)), settles=False)
 
 
+def conditional_poll(name, path):
+    headers = {}
+
+    def begin(server):
+        headers[server] = f"If-None-Match: {server.call('GET', path)[0]['etag']}\r\n"
+    return Row(name, GOSSIP, requests(lambda server: server.call("GET", path, headers[server], expected=(304,)), settles=False), begin)
+
+
 def beside_polls(name, change, path):
     def begin(server):
         for client in range(CLIENTS):
@@ -128,6 +136,7 @@ ROWS = [
     Row("a write, then `GET` of all keys", GOSSIP, then_get(write, "/api/v1/keys")),
     Row("a poll of an unchanged service", ALL, poll(lambda server: server.service_path("s1"))),
     Row("a poll of the unchanged members", ALL, poll(lambda server: server.members_path)),
+    conditional_poll("a poll of the unchanged members with their tag", "/api/v1/members?state=live&on=data"),
     Row("a poll of ten unchanged keys", ALL, poll(lambda server: server.keys_path("tenant/100001"))),
     to_streams("a write to 1,000 event streams", "set"),
     to_streams("100 writes to 1,000 event streams", "burst"),
