@@ -75,8 +75,9 @@ record HiccupRules(History history, Exemptions exemptions) {
 
     /** A holder's write to an eventually consistent map waits only 8 s for a majority. Its reads wait like those of any member. */
     private @Nullable Reason forSession(Operation operation, Hiccup hiccup) {
+        // The member's clock counts whole milliseconds.
         boolean hasWaited = operation.kind != Operation.Kind.SESSION_GET
-                && operation.returned - operation.invoked >= HOLDER_MILLIS
+                && Math.ceil(operation.returned - operation.invoked) >= HOLDER_MILLIS
                 && exemptions.majorities.lacksMajority(operation.life, operation.invoked, operation.returned);
         if (!hasWaited || operation.hasSucceeded()) {
             return null;

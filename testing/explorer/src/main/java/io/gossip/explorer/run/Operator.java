@@ -199,15 +199,30 @@ final class Operator {
                         Comparator.comparing((GroupStatus status) -> status.trouble() != null)
                                 .thenComparing(status -> !status.isVoter())))
                 .toList();
-        for (Application application : candidates) {
-            Future<Boolean> restart =
-                    application.member().call(vertx -> application.data().restart(true));
-            simulation.await(restart::isComplete);
-            simulation.timeline().note("an operator restarts the group at " + application.life() + ": " + restart);
-            if (restart.succeeded()) {
-                return true;
-            }
-        }
-        return false;
+        return candidates.stream().anyMatch(this::restartAt)
+                || (!candidates.isEmpty()
+                        && cluster.running().stream()
+                                .filter(Application::isStartHeld)
+                                .anyMatch(this::restartAtHeld));
+    }
+
+    private boolean restartAt(Application application) {
+        return succeeds(
+                application,
+                application.member().call(vertx -> application.data().restart(true)));
+    }
+
+    /** The others refuse the command, and name the voter, whose admin server works while its start is held. */
+    private boolean restartAtHeld(Application application) {
+        return Objects.requireNonNull(application.member().node())
+                .group()
+                .map(group -> succeeds(application, group.restart(false)))
+                .orElse(false);
+    }
+
+    private boolean succeeds(Application application, Future<?> restart) {
+        simulation.await(restart::isComplete);
+        simulation.timeline().note("an operator restarts the group at " + application.life() + ": " + restart);
+        return restart.succeeded();
     }
 }
