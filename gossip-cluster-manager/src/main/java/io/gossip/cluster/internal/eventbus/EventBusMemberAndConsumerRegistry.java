@@ -117,6 +117,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
 
     /** The node ids of the {@linkplain #isKept kept} members, for other threads. Nothing here is decided by it. */
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
+    private final Set<String> givenUp = ConcurrentHashMap.newKeySet();
 
     /** The node ids of the members with former consumers, from before the bus gets those until after it has lost them. */
     private final Set<String> refilling = ConcurrentHashMap.newKeySet();
@@ -211,6 +212,9 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
 
     /** Sets whether silent members keep their consumers. */
     public void keepMessages(boolean keeps) {
+        if (!keeps) {
+            givenUp.addAll(silent);
+        }
         keepsMessages = keeps;
         rosterChanged(keeps ? List.of() : roster.awaited());
         observers.forEach(Runnable::run);
@@ -235,6 +239,11 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
     @Override
     public boolean isListed(String nodeId) {
         return roster.nodeIds().contains(nodeId);
+    }
+
+    @Override
+    public boolean isGivenUp(String nodeId) {
+        return givenUp.contains(nodeId);
     }
 
     @Override
@@ -523,6 +532,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
                 .filter(this::isKept)
                 .map(EventBusMemberAndConsumerRegistry::nodeId)
                 .toList();
+        givenUp.removeIf(notified::containsValue);
         boolean hasChanged = silent.addAll(kept);
         notifyListeners();
         hasChanged |= silent.retainAll(kept);

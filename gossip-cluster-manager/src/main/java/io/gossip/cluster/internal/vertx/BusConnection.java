@@ -161,7 +161,7 @@ final class BusConnection {
 
     private Future<NetSocket> firstSocket() {
         Recipients recipients = client.recipients();
-        if (!recipients.keepsMessages() || !recipients.isListed(member)) {
+        if (!(recipients.keepsMessages() || recipients.isGivenUp(member)) || !recipients.isListed(member)) {
             return dial();
         }
         PatientDialer patient = new PatientDialer(

@@ -17,6 +17,9 @@ public interface Recipients {
     /** {@return a view of the members that were declared dead, and whose messages are kept} One that is gone is unlisted first. */
     Set<String> silent();
 
+    /** {@return whether a member has been silent since this one began to close} The bus learns only later that its consumers are gone. */
+    boolean isGivenUp(String nodeId);
+
     /** {@return a view of the paused members} */
     Set<String> paused();
 
