@@ -117,6 +117,7 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
 
     /** The node ids of the {@linkplain #isKept kept} members, for other threads. Nothing here is decided by it. */
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
+
     private final Set<String> givenUp = ConcurrentHashMap.newKeySet();
 
     /** The node ids of the members with former consumers, from before the bus gets those until after it has lost them. */
