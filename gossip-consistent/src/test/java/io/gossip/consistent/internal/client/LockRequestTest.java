@@ -2,6 +2,7 @@
 package io.gossip.consistent.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Outcome;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,19 @@ class LockRequestTest extends SimulatedGroupTestBase {
 
         world.heal();
         assertThat(await(request).token()).isGreaterThan(held.token());
+    }
+
+    @Test
+    void aGrantThatAwaitsARenewalAtTheTimeoutIsNoOverload() {
+        HeldLock held = await(leader.member.acquire("lock", 0));
+        CompletableFuture<HeldLock> request = follower.member.acquire("lock", 3_000);
+        world.run(2_900);
+        world.machines().forEach(other -> world.cutLinkOneWay(follower, other));
+        world.setClockOffset(follower, 30_000);
+        held.release();
+        world.runUntil(request::isDone, 1_000);
+
+        assertThatThrownBy(request::join).hasCauseInstanceOf(TimeoutException.class);
     }
 
     @Test
