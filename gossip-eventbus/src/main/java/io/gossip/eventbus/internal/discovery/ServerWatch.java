@@ -55,6 +55,9 @@ final class ServerWatch {
     /** The address whose probe has passed since the servers began to listen. */
     private @Nullable HostPort probed;
 
+    /** The client of the latest probe. Nothing else closes it before its event loop ends, because the context outlasts Vert.x's resources. */
+    private @Nullable NetClient prober;
+
     ServerWatch(Claim claim, LastingContext loop) {
         this.claim = claim;
         this.loop = loop;
@@ -92,6 +95,9 @@ final class ServerWatch {
         if (timer != null) {
             timer.cancel();
             timer = null;
+        }
+        if (prober != null) {
+            prober.close();
         }
         state = State.USABLE;
     }
@@ -132,6 +138,7 @@ final class ServerWatch {
         return Future.succeededFuture().compose(begun -> {
             NetClient client =
                     loop.context().owner().createNetClient(new NetClientOptions().setLocalAddress(address.host()));
+            prober = client;
             return loop.within(PROBE_MILLIS, client.connect(address.port(), address.host()))
                     .onComplete(ended -> client.close())
                     .mapEmpty();

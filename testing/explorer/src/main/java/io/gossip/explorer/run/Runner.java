@@ -111,7 +111,7 @@ public final class Runner {
         simulation.sleep(ofMillis((long) Math.max(0, cluster.faultsEnd() - cluster.now()) + 1));
         awaitServing(true);
         cluster.startMissing();
-        if (!simulation.runUntil(() -> !cluster.serving().isEmpty(), Injector.WAIT_LIMIT)) {
+        if (!simulation.runUntil(() -> cluster.data().stream().anyMatch(Application::isServing), Injector.WAIT_LIMIT)) {
             cluster.correctSeeds();
         }
         awaitServing(false);
