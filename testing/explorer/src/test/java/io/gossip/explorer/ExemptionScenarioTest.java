@@ -46,6 +46,40 @@ class ExemptionScenarioTest {
         return outcome;
     }
 
+    @Test
+    void aSenderCannotKnowOfACrashDuringItsOwnPause() {
+        excused(
+                Scenario.of(6, 3, Seeds.ALL)
+                        .with(Trait.FULL_WORKLOAD)
+                        .startAll()
+                        .sleep(10_000)
+                        .pause(1, 55_000)
+                        .powerOff(2)
+                        .powerOff(3)
+                        .sleep(75_000),
+                Checker.EVENT_BUS,
+                Reason.RESUMED_ALONE);
+    }
+
+    @Test
+    void aSeedNodeIntroducesNobodyBeforeItsApplicationHasStartedIt() {
+        passes(
+                Scenario.of(1, 3, Seeds.FIRST)
+                        .with(Trait.DISKS)
+                        .startAll()
+                        .sleep(15_000)
+                        .kill(1)
+                        .kill(2)
+                        .kill(3)
+                        .sleep(5_000)
+                        .start(1)
+                        .stallApplication(1, 70_000)
+                        .startElsewhere(2)
+                        .startElsewhere(3)
+                        .sleep(75_000),
+                Checker.AVAILABILITY);
+    }
+
     /** A known limit of suspended machines. */
     @Test
     void aSingletonThatIsStillStoppingASecondAfterItsSuspendOverlapsWithTheNext() {

@@ -101,9 +101,11 @@ final class BusRules {
     private static @Nullable Reason forChoice(
             BusMessage message, Subscription consumer, History history, Exemptions exemptions) {
         Life life = consumer.life;
-        if (hasDetected(message, life, history)
-                || !life.runsWithin(message.sent - Checker.SETTLE_MILLIS, message.sent + TRANSIT_MILLIS)) {
+        if (hasDetected(message, life, history)) {
             return null;
+        }
+        if (!life.runsWithin(message.sent - Checker.SETTLE_MILLIS, message.sent + TRANSIT_MILLIS)) {
+            return Reason.RESUMED_ALONE.when(exemptions.progress.hasResumedAlone(message.life, life, message.sent));
         }
         boolean isKnownToBeGone = consumer.unregistered <= message.sent
                 || (!life.hasCrashed()

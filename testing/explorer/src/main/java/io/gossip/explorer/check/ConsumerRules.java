@@ -102,6 +102,9 @@ final class ConsumerRules {
         if (faults.isBroken(call.caller, target, call.sent - Checker.SETTLE_MILLIS, call.returned, fault -> true)) {
             return Reason.CUT_OFF;
         }
+        if (new BusWaits(history, faults).delaysRequest(call.caller, target, call.sent)) {
+            return Reason.BEHIND_OLD_CONNECTION;
+        }
         if (target.leaving <= call.returned
                 && consumersOf(target).anyMatch(offer -> isUnoffered(offer, target.leaving, target.leaving))) {
             return Reason.NOT_YET_OFFERED;

@@ -50,7 +50,7 @@ public final class Exemptions {
         SUSPENDED_WAIT,
         /** The sender was frozen before it could detect a crash, and has only just heard from any member, if at all. */
         RESUMED_ALONE,
-        /** An earlier process at the member's address had a higher generation, and the observer had not seen the member live yet. */
+        /** An earlier process at the member's address had a higher generation, and the observer had not seen the member live yet, or a bootstrap waited for that process. */
         LOWER_GENERATION,
         /** The earlier group of two voters had lost one of them before it ever had a leader, so it had no data. */
         NEVER_LED,

@@ -52,7 +52,7 @@ final class Groups {
 
     /** A voter that the group has released was there for as long as it was needed. */
     private static boolean isPresent(Group group, Life voter, double time) {
-        return group.has(voter, time)
+        return (group.has(voter, time) && voter.left > time)
                 || ((voter.ending == Ending.STOPPED || voter.hasDrained)
                         && !group.votersAt(voter.ended).committed().contains(voter));
     }

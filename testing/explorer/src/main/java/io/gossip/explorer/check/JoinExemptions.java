@@ -117,10 +117,11 @@ final class JoinExemptions {
         return Stream.concat(
                         Stream.ofNullable(history.plainSeed),
                         history.lives.stream().filter(life -> history.seedAddresses.contains(life.address)))
-                .noneMatch(seed -> seed.started <= Math.max(from, Math.max(one.started, other.started))
-                        && seed.leaving > to
-                        && !faults.areSeparated(one, seed, from, to)
-                        && !faults.areSeparated(other, seed, from, to));
+                .noneMatch(seed ->
+                        faults.stalledUntil(seed, seed.started) <= Math.max(from, Math.max(one.started, other.started))
+                                && seed.leaving > to
+                                && !faults.areSeparated(one, seed, from, to)
+                                && !faults.areSeparated(other, seed, from, to));
     }
 
     private boolean keptAddress(Life life) {

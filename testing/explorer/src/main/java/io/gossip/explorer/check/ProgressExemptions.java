@@ -199,7 +199,7 @@ final class ProgressExemptions {
     }
 
     /** A member that resumes cannot tell a lost machine from an outage of its own network until it hears from another member. */
-    private boolean hasResumedAlone(Life sender, Life owner, double time) {
+    boolean hasResumedAlone(Life sender, Life owner, double time) {
         if (!owner.hasCrashed() || owner.ended >= time - SETTLE_MILLIS) {
             return false;
         }
@@ -266,6 +266,10 @@ final class ProgressExemptions {
         }
         if (recovery.awaitedBootstrap() && hasSilentAddress(time)) {
             return Reason.BOOTSTRAP_WAIT;
+        }
+        if (recovery.awaitedBootstrap()
+                && history.lives.stream().anyMatch(life -> life.hasLowerGeneration && life.ended > time)) {
+            return Reason.LOWER_GENERATION; // nothing proves that the earlier process has ended
         }
         if (history.hasDisks && !groups.hasRivals(time)) {
             return history.groups.values().stream()

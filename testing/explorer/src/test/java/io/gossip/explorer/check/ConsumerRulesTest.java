@@ -4,6 +4,7 @@ package io.gossip.explorer.check;
 import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.BusCall;
 import io.gossip.explorer.history.Drain;
+import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Lookup;
 import io.gossip.explorer.history.Offering;
@@ -74,6 +75,15 @@ class ConsumerRulesTest extends ForgedHistory {
         assertFails(Checker.CONSUMER_REQUESTS);
         two.end(60_001, Life.Ending.CRASHED);
         assertExcused(Checker.CONSUMER_REQUESTS, Reason.PROVIDER_CRASHED);
+    }
+
+    @Test
+    void aReplyMayBeLostOnlyInAForgottenConnectionFromItsConsumer() {
+        call.failure = new IllegalStateException();
+        history.forgotten.add(new History.Forgotten(List.of(three.address, one.address), 20_000));
+        assertFails(Checker.CONSUMER_REQUESTS);
+        history.forgotten.add(new History.Forgotten(List.of(two.address, one.address), 20_000));
+        assertExcused(Checker.CONSUMER_REQUESTS, Reason.BEHIND_OLD_CONNECTION);
     }
 
     @Test
