@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Build the image with "docker build -t gossip .". See docs/operations/installation.md for how to run it.
-ARG BUILD_IMAGE=maven:3.9-eclipse-temurin-17
+ARG BUILD_IMAGE=maven:3.10-eclipse-temurin-25
 ARG BASE_IMAGE=debian:bookworm-slim
 
 FROM ${BUILD_IMAGE} AS build

@@ -77,7 +77,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
 
       - name: Run the demo
@@ -137,7 +137,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
 
       - name: Build the images, and load them into a cluster
@@ -182,8 +182,8 @@ jobs:
         with:
           distribution: temurin
           java-version: | # The last one is the default.
-            25
             17
+            25
           cache: maven
 
       - name: Install micromamba, with which the scripts install Kubernetes and the JDK for Windows
@@ -201,7 +201,7 @@ jobs:
         run: |
           chmod o+x "$HOME" # In a user namespace, root has no special access to it.
           sudo env "PATH=$PATH" "HOME=$HOME" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Duser.home=$HOME" \
-            "NEW_JAVA_HOME=$JAVA_HOME_25_X64" "TEST_SEED=$SEED" .ci/run "$STEP"
+            "OLD_JAVA_HOME=$JAVA_HOME_17_X64" "TEST_SEED=$SEED" .ci/run "$STEP"
 
       - name: Make the files readable for the upload and the cache
         if: ${{ !cancelled() }}

@@ -12,6 +12,7 @@ import org.assertj.core.api.Assertions;
 import org.junit.Test;
 
 /** The official suite for locks, including the two tests that it disables for its fake cluster manager. */
+@SuppressWarnings("JUnitMethodInvoked") // the overrides run the inherited tests
 public class GossipLockIT extends ClusteredAsynchronousLockTest {
     private final ClusterManagers managers = new ClusterManagers();
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  *
  * <p>The overridden tests allow a step 500 ms of real time, so only the long form runs them, which has the machine to itself.
  */
+@SuppressWarnings("JUnitMethodInvoked") // the overrides run the inherited tests
 public class SessionStoreSuiteIT extends SessionHandlerTestBase {
     private static final List<Vertx> members = new ArrayList<>();
 

@@ -163,6 +163,7 @@ final class DeployedEndpoint<E extends AbstractMessagingEndpoint> {
         return endpoint.update(newOptions).map(change -> change.under("messaging"));
     }
 
+    @SuppressWarnings("ReferenceEquality") // an exception cannot suppress itself
     private Future<Reconfiguration> rollBack(MessagingOptions previous, Throwable failure) {
         return endpoint.update(previous).transform(rollback -> {
             if (rollback.failed() && rollback.cause() != failure) {

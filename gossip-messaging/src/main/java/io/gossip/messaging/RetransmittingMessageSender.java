@@ -93,6 +93,7 @@ final class RetransmittingMessageSender implements LinkTransmitter.MessageSource
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // NONE is a marker
     private void report(SingleMessageDeliveryState message) {
         if (channels != ChannelMetrics.NONE && message.missing() > 0) {
             String channel = message.isBroadcast() ? ChannelMetrics.BROADCAST : ChannelMetrics.DIRECT;

@@ -221,6 +221,7 @@ final class DiagnosticCheckRunnerTest {
     }
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked") // it repeats another test in its own setup
     void warnsAboutClockSkewBeyondRoundTripTime() {
         peers.set(0, peer(two, -5_021, "v0", listed(self, "live")));
         assertFinds(Finding.Level.WARNING, "5 s ahead of that of two", "NTP");
@@ -337,6 +338,7 @@ final class DiagnosticCheckRunnerTest {
     }
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked") // it repeats another test in its own setup
     void ignoresDeadGenerationOfRestartedMember() {
         members.add(listed(identity("two", 0, "10.0.0.2:7000"), "dead"));
         findsNothingInHealthyCluster();

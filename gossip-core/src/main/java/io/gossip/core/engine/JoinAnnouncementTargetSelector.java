@@ -40,6 +40,7 @@ final class JoinAnnouncementTargetSelector {
      * Returns the members to contact in addition to those in {@code written}. {@code isNew} is true in the first
      * rounds.
      */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     List<TrackedMember> due(boolean isNew, List<GossipAddress> written) {
         if (!isNew && last.isEmpty()) {
             return last;

@@ -224,6 +224,7 @@ public final class ClusterState {
         }
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     private static List<Collected> inVersionOrder(Map<NodeState, List<KeyChange>> dropped) {
         if (dropped.isEmpty()) {
             return List.of();

@@ -55,6 +55,7 @@ class AuthenticatedClusterTest {
     }
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked") // it repeats another test in its own setup
     void heartbeatsContinueAfterAuthenticationIsDisabled() {
         nodes.forEach(node -> node.reconfigure(settings -> settings.authenticated(false)));
 
@@ -66,6 +67,7 @@ class AuthenticatedClusterTest {
     @ParameterizedTest
     @ValueSource(longs = {500, 1_000, 1_001, 1L << 32, 1L << 40, Long.MIN_VALUE})
     @Tag("slow")
+    @SuppressWarnings("JUnitMethodInvoked") // it repeats another test in its own setup
     void recoversFromHeartbeatForgedBeforeAuthentication(long lead) {
         VirtualCluster.Node fooled = nodes.get(0);
         VirtualCluster.Node victim = nodes.get(1);

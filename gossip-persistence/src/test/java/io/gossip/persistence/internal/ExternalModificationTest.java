@@ -43,7 +43,7 @@ class ExternalModificationTest {
     private FileMemberStore store = new FileMemberStore(directory);
 
     /** The ways in which an operator or a tool can modify the log. */
-    private enum Modification {
+    enum Modification {
         DELETE,
         DELETE_WITH_THE_LOCK,
         DELETE_WITH_THE_DIRECTORY,

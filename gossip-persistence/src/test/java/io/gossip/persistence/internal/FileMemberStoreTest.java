@@ -322,7 +322,7 @@ class FileMemberStoreTest {
         assertThat(damagedCopies()).isEmpty();
     }
 
-    private enum EditorFormat {
+    enum EditorFormat {
         WITH_CRLF,
         WITH_CR,
         WITH_EMPTY_LINES,

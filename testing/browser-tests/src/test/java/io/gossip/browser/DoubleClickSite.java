@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The guide's login at several members. Both clicks of a double click load the session, and then end in their order. */
 final class DoubleClickSite {
+    @SuppressWarnings("InlineFormatString") // the page is too long for its call
     private static final String PAGE = """
             <!doctype html><title>Shop</title><link rel="icon" href="data:,">
             <h1>%s, %s</h1>

@@ -14,6 +14,7 @@ import io.vertx.ext.web.handler.SimpleAuthenticationHandler;
 
 /** A site with vertx-web's own handlers for a form login, and a route that its page polls. */
 final class LoginSite extends VerticleBase {
+    @SuppressWarnings("InlineFormatString") // the page is too long for its call
     private static final String PAGE = """
             <!doctype html><title>Shop</title><link rel="icon" href="data:,">
             <h1>%s</h1>

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two applications with the default cluster id, each with its own seed name. A host passes from one to the other. */
 @Tag("slow")
 class AddressReuseTest {
-    private enum End {
+    enum End {
         SIGTERM,
         SIGKILL,
         CUT_LINK

@@ -49,6 +49,7 @@ class HiccupMatrixTest {
         LITE
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     static List<Arguments> cases() {
         if (!"long".equals(System.getProperty("gossip.hiccups"))) {
             return List.of(

@@ -74,7 +74,7 @@ class StopOrderTest {
             while (!running.isEmpty()) {
                 running.stream().filter(this::serves).forEach(host -> ledger.write(cluster.member(host), 8));
                 sleepUpTo(60);
-                int host = running.remove(random.nextInt(running.size()));
+                int host = running.remove(/* index */ random.nextInt(running.size()));
                 end(host, List.of(End.values()).get(random.nextInt(End.values().length)));
                 if (random.nextBoolean()) {
                     awaitEnd(host);

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @WithRust
 @Timeout(600)
+@SuppressWarnings("ReferenceEquality") // each member has one instance
 class KeysTest {
     private static final Map<String, String> TEXTS = texts();
 

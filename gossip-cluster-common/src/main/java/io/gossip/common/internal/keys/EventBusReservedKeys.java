@@ -134,6 +134,7 @@ public final class EventBusReservedKeys {
         }
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     private static List<Run> runs(String text) {
         List<Run> runs = new ArrayList<>();
         int count = 0;

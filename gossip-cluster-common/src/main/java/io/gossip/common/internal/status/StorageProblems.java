@@ -12,6 +12,7 @@ public final class StorageProblems {
 
     private StorageProblems() {}
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     public static List<Problem> of(Durability facts) {
         if (facts.directory() == null) {
             return List.of();

@@ -96,6 +96,7 @@ final class EvenVoterQuorumWorkaround {
         return cap(message, new Limit(majorityValue(logIndexes, voters), majorityValue(queryNumbers, voters)));
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     private List<RaftMessage> releaseAll(RaftMessage message) {
         forgetAcknowledgements();
         if (withheld.isEmpty()) {

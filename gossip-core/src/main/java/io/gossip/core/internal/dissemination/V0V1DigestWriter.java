@@ -172,6 +172,7 @@ final class V0V1DigestWriter {
                 : (int) Math.min(max, 1.03 * last * image.plainBytes() / laidOut.size());
     }
 
+    @SuppressWarnings("ReferenceEquality") // the list is copied only when it first changes
     private boolean writeWith(List<TrackedMember> senders, DatagramWriter writer, int reserveBytes) {
         List<NodeState> nodes = laidOut;
         for (TrackedMember sender : senders) {

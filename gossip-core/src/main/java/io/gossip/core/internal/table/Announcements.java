@@ -48,6 +48,7 @@ final class Announcements {
     }
 
     /** {@return the keys that were set or dropped} */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     List<String> apply(ClusterEvent.KeysChanged keys) {
         if (!keys.reset() && !ReservedKeys.anyIn(keys.changes())) {
             return List.of();

@@ -213,6 +213,7 @@ public final class MemberTable {
     }
 
     /** Drops the former values of the members whose refill has ended. Call it after each datagram and round, even one without events. */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     public List<MemberEvent> endRefills() {
         if (refilling.isEmpty()) {
             return List.of();

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param publication the publication that led to it, or null if it does not follow from the previous snapshot
  * @param refilling the members whose keys may still be on their way after a reset. An update without a new snapshot removes some
  */
+@SuppressWarnings("ReferenceEquality") // each run of the verticle has its own member
 public record SnapshotUpdate(
         Object member, ClusterPicture picture, @Nullable ClusterPublication publication, Set<NodeIdentity> refilling) {
     /** Returns whether a reader that has seen the given update already has this state or a later one. */

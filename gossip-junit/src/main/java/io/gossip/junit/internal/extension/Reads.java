@@ -72,6 +72,7 @@ final class Reads {
     }
 
     /** {@return all elements, or none if there are too many} A part of them would depend on the order of a hash table. */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read the result
     private static List<?> elements(List<?> containers) {
         List<@Nullable Object> elements = new ArrayList<>();
         try {

@@ -125,6 +125,7 @@ public final class ReconnectingDialer implements FrameConnection.Listener {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // NONE is a marker
     private void dial() {
         if (connecting || connection != null || retryTimer != TimerHandle.NONE) {
             return;

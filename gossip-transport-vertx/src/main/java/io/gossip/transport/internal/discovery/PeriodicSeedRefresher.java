@@ -207,6 +207,7 @@ public final class PeriodicSeedRefresher {
     }
 
     /** Sets whether this node is the only live member. */
+    @SuppressWarnings("ReferenceEquality") // NONE is a marker
     public void alone(boolean nowAlone) {
         boolean becameAlone = nowAlone && !alone;
         alone = nowAlone;
@@ -240,6 +241,7 @@ public final class PeriodicSeedRefresher {
     }
 
     /** {@return completes when the lookup in progress, or else a new one, has ended} It never fails. */
+    @SuppressWarnings("ReferenceEquality") // NONE is a marker
     public Future<Void> refresh() {
         if (timer != TimerHandle.NONE) {
             timer.cancel();

@@ -114,6 +114,7 @@ public final class ReplayProtectedDatagramEncryption {
      * {@return the encrypted message for a target} The SYN of a round and an eager push go to several targets in a row.
      * They share one ciphertext, which no target gets twice. The caller must not change the message afterwards.
      */
+    @SuppressWarnings("ReferenceEquality") // the same array goes to several targets
     public byte[] encrypt(byte[] message, GossipAddress target) {
         if (message != lastMessage || lastTargets.size() == MAX_TARGETS || lastTargets.contains(target)) {
             lastEncrypted = encrypt(message);

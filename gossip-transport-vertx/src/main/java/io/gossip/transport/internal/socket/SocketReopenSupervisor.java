@@ -179,6 +179,7 @@ public final class SocketReopenSupervisor {
         opened.datagramHandler(received).brokenHandler(failure -> onBroken(opened, failure));
     }
 
+    @SuppressWarnings("ReferenceEquality") // each socket has its own instance
     private void onBroken(GossipSocket which, Throwable failure) {
         if (isClosed() || socket != which) {
             return;

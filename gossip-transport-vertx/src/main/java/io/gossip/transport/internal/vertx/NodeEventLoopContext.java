@@ -53,6 +53,7 @@ public final class NodeEventLoopContext implements TimerScheduler, GossipRoundSc
     }
 
     /** Creates a context on the caller's event loop if there is one, and otherwise on the next event loop. */
+    @SuppressWarnings("ReferenceEquality") // a Vert.x instance has only its identity
     public static NodeEventLoopContext create(Vertx vertx, LongSupplier nanoClock) {
         VertxInternal owner = (VertxInternal) vertx;
         ContextInternal caller = ContextInternal.current();

@@ -63,7 +63,7 @@ class RaftInvariantsTest {
         }
 
         void dropLast() {
-            terms.remove(terms.size() - 1);
+            terms.remove(/* index */ terms.size() - 1);
             operations.remove(operations.size() - 1);
         }
 
