@@ -19,7 +19,7 @@ import java.util.Optional;
  * <li>Beside a member that serves, it waits for the map entries and for the roll call of the voters.
  *     If that member has found it although its own seeds have no address, it also waits for those, because they are wrong.
  * <li>Without one, it waits while its seed nodes suggest a cluster that it cannot reach. The Raft group therefore never takes the
- *     last member out of service.
+ *     last member out of service. A member that only stands aside will serve again, so the roll call counts beside it too.
  * <li>A member that has been ready is never held.
  * </ul>
  *
@@ -66,7 +66,17 @@ final class Hold {
         CRASHED,
         /** An operator has restarted the Raft group at this member, and so decided to go on without them. */
         GIVEN_UP,
-        SERVING
+        /** None serves, but one only stands aside until it reaches a majority again. */
+        ASIDE,
+        SERVING;
+
+        boolean areMissing() {
+            return this == NONE || this == ASIDE;
+        }
+
+        boolean needVoters() {
+            return this == SERVING || this == ASIDE;
+        }
     }
 
     /**
@@ -151,8 +161,7 @@ final class Hold {
         if (isLite) {
             return facts.others == Others.NONE ? await(State.HELD_FOR_DATA_MEMBER, dataMember(facts.seeds)) : release();
         }
-        boolean hasNobody =
-                facts.others == Others.NONE || (facts.others == Others.CRASHED && level == StartHold.STRICT);
+        boolean hasNobody = facts.others.areMissing() || (facts.others == Others.CRASHED && level == StartHold.STRICT);
         if (mayHaveWrongSecret(facts) || (hasNobody && facts.seeds.cluster() == Cluster.LIKELY)) {
             lastSignMillis = now;
             return awaitSeeds(facts.seeds, NO_LIMIT, now);
@@ -164,19 +173,20 @@ final class Hold {
         if (!hasNobody) {
             lastSignMillis = now;
         } else if (facts.seeds.cluster() == Cluster.POSSIBLE) {
-            return now - lastSignMillis < DOUBT_MILLIS
-                    ? awaitSeeds(facts.seeds, "A first start looks the same, so it waits for only 30 s", now)
-                    : release();
+            if (now - lastSignMillis < DOUBT_MILLIS) {
+                return awaitSeeds(facts.seeds, "A first start looks the same, so it waits for only 30 s", now);
+            }
+            return facts.others.needVoters() ? besideOthers(facts) : release();
         }
         if (state == State.HELD_FOR_SEEDS && now - lastSilenceMillis < SETTLE_MILLIS) {
             return await(state, reason);
         }
-        return facts.others == Others.SERVING ? besideOthers(facts) : release();
+        return facts.others.needVoters() ? besideOthers(facts) : release();
     }
 
     /** Only a seed node confirms the secret, because nobody tells another member of a wrong one. */
     private static boolean mayHaveWrongSecret(Facts facts) {
-        return facts.seeds.hasOtherSecret() && (facts.others == Others.NONE || !facts.hasMetSeed);
+        return facts.seeds.hasOtherSecret() && (facts.others.areMissing() || !facts.hasMetSeed);
     }
 
     private Answer besideOthers(Facts facts) {

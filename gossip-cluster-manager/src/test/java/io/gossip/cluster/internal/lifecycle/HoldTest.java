@@ -47,9 +47,10 @@ class HoldTest {
                 !words.contains("returning"),
                 addresses(words, "secret"),
                 words.contains("rejected"));
+        Others present = words.contains("aside") ? Others.ASIDE : others;
         Others gone = words.contains("crashed") ? Others.CRASHED : Others.GIVEN_UP;
         return new Hold.Facts(
-                words.contains("crashed") || words.contains("restarted") ? gone : others,
+                words.contains("crashed") || words.contains("restarted") ? gone : present,
                 (others == Others.SERVING || words.contains("crashed")) && !words.contains("unlisted"),
                 words.contains("entries") ? List.of(new NodeIdentity("old", 1, address(8))) : List.of(),
                 words.contains("blocked") ? Optional.of("port") : Optional.empty(),
@@ -93,6 +94,11 @@ class HoldTest {
             serving silent silent outage                 | 0   | 0       | 0     | 0
             serving entries                              | 0   | ever    | ever  | ever
             serving voter                                | 10  | ever    | ever  | ever
+            aside                                        | 0   | 0       | 0     | 0
+            aside voter                                  | 10  | ever    | ever  | ever
+            aside silent                                 | 0   | 30.1    | 30.1  | ever
+            aside silent voter                           | 10  | ever    | ever  | ever
+            aside silent silent                          | 0   | ever    | ever  | ever
             silent                                       | 0   | 30      | 30    | ever
             silent rejected                              | 0   | ever    | ever  | ever
             silent rejected reached reached              | 0   | ever    | ever  | ever
