@@ -69,7 +69,7 @@ record BusWaits(History history, Faults faults) {
                                 && delaysRequest(request.life, owner, recovery.finished())));
     }
 
-    /** {@return whether a message may be lost in a dropped connection, or still wait when its request times out, its consumer or sender goes, or the next fault begins} */
+    /** {@return whether a message may be lost in a dropped connection, or still wait when its request times out, its consumer or sender goes, the next fault begins, or a firewall forgets the connection} */
     boolean mayMiss(BusMessage message, Subscription consumer) {
         Life sender = message.life;
         if (message.mode == BusMessage.Mode.REQUEST) {
@@ -82,7 +82,14 @@ record BusWaits(History history, Faults faults) {
         return until > message.sent
                 && (Math.min(consumer.cancelled, history.ended) <= until
                         || Math.min(sender.leaving, consumer.life.leaving) <= until
-                        || faults.isBroken(sender, consumer.life, message.sent, until, fault -> true));
+                        || faults.isBroken(sender, consumer.life, message.sent, until, fault -> true)
+                        || isForgotten(sender, consumer.life, message.sent, until));
+    }
+
+    private boolean isForgotten(Life sender, Life receiver, double from, double to) {
+        return history.forgotten.stream()
+                .filter(connection -> connection.time() > from && connection.time() <= to)
+                .anyMatch(connection -> connection.addresses().equals(List.of(sender.address, receiver.address)));
     }
 
     /** {@return whether a sender has not run for long enough to replace its dropped connection} Only a freeze makes this outlast the fault. */

@@ -80,7 +80,8 @@ final class Groups {
         if (hasDiverged(member.groupAt(to))) {
             return Reason.OLDER_COPY;
         }
-        if ((hasRivals(from) || hasRivals(to)) && !isInOnlyWorkingGroup(member, from, to)) {
+        if ((hasRivals(from) || hasRivals(to) || hasStoredRival(member, to))
+                && !isInOnlyWorkingGroup(member, from, to)) {
             return Reason.RIVALS;
         }
         for (Group group : history.groups.values()) {
@@ -121,6 +122,18 @@ final class Groups {
                 && group.votersDuring(from, to).stream()
                         .anyMatch(voters -> voters.haveMajority(voter -> group.has(voter, from)
                                 || voter.groups.tailMap(from).containsValue(group)));
+    }
+
+    /** {@return whether a member has resumed the replica of one group, and an unrelated one has been created while it was down} */
+    private boolean hasStoredRival(Life member, double time) {
+        Group own = member.groupAt(time);
+        return history.hasDisks
+                && own != null
+                && history.groups.values().stream()
+                        .anyMatch(other -> other.parent == null
+                                && other.born > own.born
+                                && other.born < member.started
+                                && !keepers(other, time).isEmpty());
     }
 
     boolean hasRivals(double time) {
