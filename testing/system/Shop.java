@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  * The application of {@code testing/system/checklist}, which follows the manual of the previous release and is compiled against it.
  *
  * <p>{@code POST /buy} calls the service "stock", takes an order number from a counter, appends to a ledger under a lock, and counts the
- * purchase in the session. It responds with that count and the order number. {@code GET /ledger} lists the order numbers.
+ * purchase in the session. It responds with that count, the order number and the provider's address. {@code GET /ledger} lists the order
+ * numbers, {@code GET /purchases} only reads the session, and {@code GET /library} tells where the cluster manager was loaded from.
  */
 public final class Shop {
     private Shop() {}
@@ -47,7 +48,7 @@ public final class Shop {
     /** A response takes 50 ms, so some requests are open at each SIGTERM. */
     private static Future<?> offerStock(Vertx vertx) {
         return vertx.createHttpServer()
-                .requestHandler(request -> vertx.setTimer(50, timer -> request.response().end()))
+                .requestHandler(request -> vertx.setTimer(50, timer -> request.response().end(request.localAddress().host())))
                 .listen(8081)
                 .compose(server -> ServiceRegistry.create(vertx).offer("stock", server));
     }
@@ -61,12 +62,15 @@ public final class Shop {
         Router router = Router.router(vertx);
         router.get("/readiness").handler(HealthCheckHandler.createWithHealthChecks(ready));
         router.get("/ledger").handler(request -> respond(request, readLedger(data)));
+        router.get("/library").handler(request -> request.end(
+                GossipClusterManager.class.getProtectionDomain().getCodeSource().getLocation().getPath()));
+        router.get("/purchases").handler(sessions).handler(request -> request.end("" + request.session().<Integer>get("purchases")));
         router.post("/buy").handler(sessions).handler(request -> respond(request, reserve(stock)
-                .compose(reserved -> data.getCounter("orders"))
-                .compose(Counter::incrementAndGet)
-                .compose(order -> data.withLock("ledger", () -> append(data, order))
-                        .compose(appended -> countPurchase(request, sessions))
-                        .map(purchases -> purchases + " " + order))));
+                .compose(provider -> data.getCounter("orders")
+                        .compose(Counter::incrementAndGet)
+                        .compose(order -> data.withLock("ledger", () -> append(data, order))
+                                .compose(appended -> countPurchase(request, sessions))
+                                .map(purchases -> purchases + " " + order + " " + provider)))));
         return vertx.createHttpServer().requestHandler(router).listen(8080);
     }
 
