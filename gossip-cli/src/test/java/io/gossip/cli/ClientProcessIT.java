@@ -61,8 +61,11 @@ final class ClientProcessIT {
     void theHttpClientLogsIfAsked() {
         String[] arguments = new LocalNode(vertx, "one").start().arguments("members");
 
-        try (GossipProcess members =
-                GossipProcess.start(Map.of("GOSSIP_LOG", "jdk.internal.httpclient=debug"), arguments)) {
+        // Without this property, the client of JDK 25 asks for no logger.
+        try (GossipProcess members = GossipProcess.start(
+                List.of("-Djdk.internal.httpclient.debug=log"),
+                Map.of("GOSSIP_LOG", "jdk.internal.httpclient=debug"),
+                arguments)) {
             members.awaitErr("DEBUG");
         }
     }
