@@ -79,7 +79,9 @@ class LockRequestTest extends SimulatedGroupTestBase {
         held.release();
         world.runUntil(request::isDone, 1_000);
 
-        assertThatThrownBy(request::join).hasCauseInstanceOf(TimeoutException.class);
+        assertThatThrownBy(request::join)
+                .hasCauseInstanceOf(TimeoutException.class)
+                .hasMessageNotContaining("still held");
     }
 
     @Test
