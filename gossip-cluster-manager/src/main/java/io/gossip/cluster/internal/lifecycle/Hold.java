@@ -166,19 +166,18 @@ final class Hold {
             lastSignMillis = now;
             return awaitSeeds(facts.seeds, NO_LIMIT, now);
         }
-        if (facts.others == Others.SERVING && facts.seeds.differsFromFinders()) {
+        if (facts.others.needVoters() && facts.seeds.differsFromFinders()) {
             lastSignMillis = now;
             return awaitSeeds(facts.seeds, WRONG_SEEDS + NO_LIMIT, now);
         }
         if (!hasNobody) {
             lastSignMillis = now;
-        } else if (facts.seeds.cluster() == Cluster.POSSIBLE) {
-            if (now - lastSignMillis < DOUBT_MILLIS) {
-                return awaitSeeds(facts.seeds, "A first start looks the same, so it waits for only 30 s", now);
-            }
-            return facts.others.needVoters() ? besideOthers(facts) : release();
         }
-        if (state == State.HELD_FOR_SEEDS && now - lastSilenceMillis < SETTLE_MILLIS) {
+        boolean isInDoubt = hasNobody && facts.seeds.cluster() == Cluster.POSSIBLE;
+        if (isInDoubt && now - lastSignMillis < DOUBT_MILLIS) {
+            return awaitSeeds(facts.seeds, "A first start looks the same, so it waits for only 30 s", now);
+        }
+        if (!isInDoubt && state == State.HELD_FOR_SEEDS && now - lastSilenceMillis < SETTLE_MILLIS) {
             return await(state, reason);
         }
         return facts.others.needVoters() ? besideOthers(facts) : release();

@@ -111,6 +111,7 @@ class HoldTest {
             unknown                                      | 0   | 30      | ever  | ever
             unknown reached                              | 0   | 0       | 0     | 0
             unknown serving                              | 0   | ever    | ever  | ever
+            unknown aside reached                        | 0   | ever    | ever  | ever
             unknown serving returning                    | 0   | 0       | 0     | 0
             outage                                       | 0   | ever    | ever  | ever
             outage reached                               | 0   | 0       | ever  | ever
