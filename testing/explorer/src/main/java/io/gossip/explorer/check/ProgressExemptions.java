@@ -13,6 +13,7 @@ import io.gossip.explorer.scenario.Action;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
@@ -264,6 +265,13 @@ final class ProgressExemptions {
         if (history.isOrdinary) {
             return null;
         }
+        boolean isStored = history.hasDisks && !groups.hasRivals(time);
+        Optional<Group> last = history.groups.values().stream()
+                .filter(group -> group.born < time)
+                .reduce((older, newer) -> newer);
+        if (isStored && last.isPresent()) { // a stored group resumes, so no wait for a bootstrap excuses its loss
+            return groups.disks.forLostGroup(last.orElseThrow());
+        }
         if (recovery.awaitedBootstrap() && hasSilentAddress(time)) {
             return Reason.BOOTSTRAP_WAIT;
         }
@@ -271,12 +279,8 @@ final class ProgressExemptions {
                 && history.lives.stream().anyMatch(life -> life.hasLowerGeneration && life.ended > time)) {
             return Reason.LOWER_GENERATION; // nothing proves that the earlier process has ended
         }
-        if (history.hasDisks && !groups.hasRivals(time)) {
-            return history.groups.values().stream()
-                    .filter(group -> group.born < time)
-                    .reduce((older, newer) -> newer)
-                    .map(groups.disks::forLostGroup)
-                    .orElse(null);
+        if (isStored) {
+            return null;
         }
         return groups.hasRivals(time)
                 ? Reason.RIVALS

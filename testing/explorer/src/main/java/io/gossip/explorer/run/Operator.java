@@ -121,6 +121,9 @@ final class Operator {
             if (problems(application).contains(ClusterManagerStatus.Kind.DISK_FAILED.label())) {
                 return "the disk of " + application.life() + " has not healed";
             }
+            if (!status.laggingMembers().isEmpty()) {
+                return application.life() + " reports as lagging: " + status.laggingMembers();
+            }
         }
         Map<Application, GroupStatus> statuses = statuses();
         for (Map.Entry<Application, GroupStatus> status : statuses.entrySet()) {
