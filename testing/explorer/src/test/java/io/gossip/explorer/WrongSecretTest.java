@@ -12,6 +12,7 @@ import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.PlainDatagrams;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows the hold for a wrong secret with whole members, in virtual time. Each letter stands for a secret, and the first one encrypts. */
 @Tag("slow")
@@ -106,6 +108,41 @@ class WrongSecretTest {
         });
     }
 
+    /** The open members do not list the new ones, so they send them nothing unasked. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void membersWithAFirstSecretAreHeldByTheirOnlySeedNodeUnlessTheySendPlain(int count) {
+        run(cluster -> {
+            cluster.awaitReady(cluster.startAll(""));
+            cluster.awaitReady(List.of(cluster.startUnlisted("")));
+            List<Member> added = Stream.generate(() -> cluster.startUnlisted("a"))
+                    .limit(count)
+                    .toList();
+
+            cluster.assertHeldAfter(100, added);
+            assertThat(reason(added.get(0))).contains("plain=send");
+
+            added.forEach(cluster::stop);
+            cluster.shared.setPlain(PlainDatagrams.SEND);
+            cluster.awaitReady(List.of(cluster.startUnlisted("a")));
+        });
+    }
+
+    @Test
+    void aSeedNodeWithASecretDoesNotTakeAProbeForAnUnencryptedMember() {
+        run(cluster -> {
+            Member seed = cluster.start("a");
+            cluster.awaitReady(List.of(seed));
+            cluster.startUnlisted("b");
+
+            cluster.simulation.sleep(ofSeconds(20));
+
+            assertThat(Objects.requireNonNull(seed.node()).health().refused())
+                    .containsEntry("PLAIN", 0L)
+                    .doesNotContainEntry("UNKNOWN_SECRET", 0L);
+        });
+    }
+
     /** Nobody tells the unlisted member of its wrong secret, so it becomes ready. */
     @Test
     void aMemberThatIsNoSeedNodeReleasesNobodyByServingOrCrashing() {
@@ -115,7 +152,7 @@ class WrongSecretTest {
             List<Member> held = cluster.startAll("b");
             cluster.assertHeldAfter(15, held);
 
-            Member unlisted = cluster.newHost().start(cluster.options("b"));
+            Member unlisted = cluster.startUnlisted("b");
             cluster.awaitReady(List.of(unlisted));
             cluster.assertHeldAfter(70, held);
             unlisted.kill();
@@ -260,9 +297,13 @@ class WrongSecretTest {
         }
 
         Member start(String secrets) {
-            Member member = newHost().start(options(secrets));
+            Member member = startUnlisted(secrets);
             listed.add(member);
             return member;
+        }
+
+        Member startUnlisted(String secrets) {
+            return newHost().start(options(secrets));
         }
 
         List<Member> startAll(String... secrets) {

@@ -68,6 +68,11 @@ public final class SeedProbe {
                 .forEach(this::contact);
     }
 
+    /** Tests whether the first few of these seed nodes that do not answer belong to a cluster without a secret. */
+    public void probeOpen(List<GossipAddress> seeds) {
+        presence.unanswered(seeds).stream().limit(MAX_PROBED_SEEDS).forEach(NodeInternals.of(node)::probeOpenSeed);
+    }
+
     /** Starts a handshake with a seed node. */
     public void contact(GossipAddress seed) {
         NodeInternals.of(node).contactSeed(seed);

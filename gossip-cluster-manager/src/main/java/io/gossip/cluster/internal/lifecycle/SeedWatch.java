@@ -57,6 +57,9 @@ final class SeedWatch {
     void poll(ClusterAccess access, boolean isHeld) {
         if (++polls % POLLS_BETWEEN_LOOKUPS == 0 && isHeld) {
             NodeInternals.of(node).refreshSeeds();
+            if (presence.isAlone()) {
+                probe.probeOpen(access.seedAddresses());
+            }
         }
         if (polls % POLLS_BETWEEN_PROBES == 0) {
             if (isHeld) {

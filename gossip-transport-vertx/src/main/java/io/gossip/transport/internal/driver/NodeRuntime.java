@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.driver;
 
+import io.gossip.core.engine.Effect.Purpose;
 import io.gossip.core.engine.Gossiper;
 import io.gossip.core.engine.Input;
 import io.gossip.core.event.ClusterEvent;
@@ -10,9 +11,11 @@ import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
+import io.gossip.core.internal.wire.OpenSeedProbe;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.internal.address.AddressSelectionRules;
 import io.gossip.transport.internal.address.NodeAddressSelector;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
@@ -27,6 +30,7 @@ import io.gossip.transport.internal.socket.SocketReopenSupervisor;
 import io.gossip.transport.internal.timer.TimerScheduler;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.net.InetAddress;
 import java.util.List;
@@ -139,6 +143,13 @@ public final class NodeRuntime {
         socket.begin(this::received, driver::announce);
         rounds.awaitSeeds();
         seeds.begin(isClusterManager, rounds::start);
+    }
+
+    /** Sends an {@link OpenSeedProbe}, if this node refuses unencrypted datagrams. A response then counts as a mismatch of secrets. */
+    public Future<Void> probeOpenSeed(GossipAddress seed) {
+        return options().getSecretFile() != null && options().getPlain() == PlainDatagrams.REFUSE
+                ? socket.send(OpenSeedProbe.bytes(), seed, Purpose.SEED)
+                : Future.succeededFuture();
     }
 
     private void received(Datagram datagram) {

@@ -224,6 +224,15 @@ public final class NodeInternals {
     }
 
     /**
+     * Makes a seed node that has no secret show itself among the {@link #seedsWithOtherSecret}, if this node requires one.
+     *
+     * @return completes when the probe has been sent; fails if it cannot be sent or the node is closed
+     */
+    public Future<Void> probeOpenSeed(GossipAddress seed) {
+        return node.invoker().whileRunning(() -> node.runtime().probeOpenSeed(seed));
+    }
+
+    /**
      * Asks at the peer port of a live member whether another process has taken its address.
      *
      * @return false also if the port does not respond at once; fails if the node is closed

@@ -2,6 +2,7 @@
 package io.gossip.transport.internal.security;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.core.internal.wire.OpenSeedProbe;
 import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.PlainDatagrams;
@@ -128,7 +129,8 @@ public final class EncryptedTransport implements Transport {
 
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
-            return super.send(plain == PlainDatagrams.SEND ? datagram : encryption.encrypt(datagram, target), target);
+            boolean staysPlain = plain == PlainDatagrams.SEND || OpenSeedProbe.matches(datagram);
+            return super.send(staysPlain ? datagram : encryption.encrypt(datagram, target), target);
         }
 
         @Override
@@ -138,6 +140,9 @@ public final class EncryptedTransport implements Transport {
         }
 
         private void received(Datagram datagram) {
+            if (OpenSeedProbe.matches(datagram.bytes())) {
+                return; // its sender has a secret too, and may only have been cut off
+            }
             if (ReplayProtectedDatagramEncryption.isEncrypted(datagram.bytes())) {
                 encryption.decrypt(datagram.bytes(), datagram.source(), new DecryptionResult(datagram));
             } else if (plain == PlainDatagrams.REFUSE) {
