@@ -18,6 +18,9 @@ public final class BadNetworkCheck {
     private static final int LOST_PERCENT = 10;
     private static final long TIMEOUT_MILLIS = 60_000;
 
+    /** To keep the order of messages, a new connection waits this long for its predecessor, whose lost retransmissions back off. */
+    private static final long DRAIN_MILLIS = "false".equals(System.getenv("GOSSIP_KEEP_MESSAGES")) ? 0 : 65_000;
+
     private final Network network = Network.switched();
     private final Cluster<MemberDriver> processes = new Cluster<>("benchmarks", "bad-network");
 
@@ -57,18 +60,22 @@ public final class BadNetworkCheck {
             passed = reach("host " + alone + " is partitioned: the other members", others)
                     && reach("the members on the isolated side", Set.of(alone));
             network.reconnect(alone);
-            passed = passed && reach("after healing: all members", all);
+            passed = passed && reach("after healing: all members", all, DRAIN_MILLIS + TIMEOUT_MILLIS);
         }
         return passed;
     }
 
-    /** Waits until the requests of each given host reach exactly the given hosts. */
     private boolean reach(String what, Set<Integer> hosts) {
+        return reach(what, hosts, TIMEOUT_MILLIS);
+    }
+
+    /** Waits until the requests of each given host reach exactly the given hosts. */
+    private boolean reach(String what, Set<Integer> hosts, long timeoutMillis) {
         long begin = System.currentTimeMillis();
         Set<String> servers = hosts.stream().map(network::address).collect(Collectors.toSet());
         boolean passed = ClientServerCluster.await(
                 () -> hosts.stream().allMatch(host -> reaches(processes.all().get(host), begin, servers)),
-                TIMEOUT_MILLIS);
+                timeoutMillis);
         System.out.printf(
                 "--- %s reach one another%s, after %d ms%n",
                 what, passed ? "" : ": FAILED", System.currentTimeMillis() - begin);
