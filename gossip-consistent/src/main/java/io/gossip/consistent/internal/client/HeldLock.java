@@ -17,6 +17,9 @@ public interface HeldLock {
      */
     void surrender();
 
+    /** Surrenders the lock of a holder that may still run. Until {@link #release}, this counts as a loss for the {@link WaitLimit}. */
+    void abandon();
+
     /**
      * {@return a future that completes when the lease expires or the session ends} On a running member, that precedes
      * the next grant.

@@ -158,6 +158,23 @@ class SingletonSimulationTest {
     }
 
     @Test
+    void theOperationsBesideAnAbandonedInstanceAreThoseOfAHolderUntilItEnds() {
+        start(1, 3, ONE);
+        Run first = cluster.last();
+        first.host.stopMillis = 60_000;
+        first.host.candidacyManager.close();
+
+        world.run(50_000);
+        assertThat(first.isAbandoned).isTrue();
+        assertThat(first.host.machine.member.mayBeHolder()).isTrue();
+
+        world.run(11_000);
+        assertThat(first.host.machine.member.mayBeHolder()).isFalse();
+        assertThat(cluster.violations).hasSize(1);
+        cluster.violations.clear();
+    }
+
+    @Test
     void backsOffWhileEveryStartFails() {
         cluster = new SingletonCluster(1, 3, ONE);
         world = cluster.world;
