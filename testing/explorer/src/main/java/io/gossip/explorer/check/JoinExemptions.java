@@ -9,6 +9,7 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.transport.StartHold;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,14 +55,15 @@ final class JoinExemptions {
     /** {@return whether a member must be held at a time: its seed name lists two serving members, and it has met neither them nor a majority} */
     boolean mustBeHeld(Life life, double time) {
         StartHold level = life.options.getStartHold();
+        Predicate<Life> isMet = other -> life.met.getOrDefault(other, History.NEVER) <= time + History.SAMPLE_MILLIS;
         long listed = history.joins.stream()
                 .filter(join -> join.life().equals(life)
                         && join.name() == 1
+                        && !isMet.test(join.seed())
                         && join.seed().serves(life.started, time))
                 .count();
         long reached = history.dataLives().stream()
-                .filter(other -> other.equals(life)
-                        || life.met.getOrDefault(other, History.NEVER) <= time + History.SAMPLE_MILLIS)
+                .filter(other -> other.equals(life) || isMet.test(other))
                 .count();
         return level != StartHold.OFF
                 && listed >= 2
@@ -70,7 +72,7 @@ final class JoinExemptions {
                 && history.dataLives().stream()
                         .noneMatch(other -> !other.equals(life)
                                 && other.passedReadiness < Math.min(time, life.passedReadiness)
-                                && life.met.getOrDefault(other, History.NEVER) <= time + History.SAMPLE_MILLIS
+                                && isMet.test(other)
                                 && !mustBeHeld(other, other.passedReadiness));
     }
 
