@@ -57,9 +57,7 @@ final class SeedWatch {
     void poll(ClusterAccess access, boolean isHeld) {
         if (++polls % POLLS_BETWEEN_LOOKUPS == 0 && isHeld) {
             NodeInternals.of(node).refreshSeeds();
-            if (presence.isAlone()) {
-                probe.probeOpen(access.seedAddresses());
-            }
+            probe.probeOpen(access.seedAddresses()); // not sooner, because members of 0.9.0 warn of it
         }
         if (polls % POLLS_BETWEEN_PROBES == 0) {
             if (isHeld) {

@@ -157,6 +157,7 @@ class SingletonSimulationTest {
         cluster.violations.clear();
     }
 
+    /** A real instance outlasts its abandonment in this way if its event loop is blocked. */
     @Test
     void theOperationsBesideAnAbandonedInstanceAreThoseOfAHolderUntilItEnds() {
         start(1, 3, ONE);
