@@ -66,7 +66,9 @@ class AgingTest {
             Map.entry("ForeignClusterGuard.contacts", 4_096),
             Map.entry("SolicitedResponseFilter.askedAt", 4_096),
             Map.entry("ProtocolVersionNegotiator.askedInV2", 10_000 + STAYING),
+            Map.entry("Digest$Builder.identities", 8_192), // a reused buffer, which keeps entries of earlier digests
             Map.entry("VersionVector.sequences", 4_096),
+            Map.entry("VersionVector.changedAt", 4_096),
             Map.entry("ReplicationMessage$Hello.seen", 4_096),
             Map.entry("ArrayRingbuffer.ringItems", 15_000));
 
