@@ -140,7 +140,10 @@ class MixedRolloutTest {
         List<URL> urls = new ArrayList<>(List.of(jar.toUri().toURL()));
         String classes = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         for (String entry : classes.split(File.pathSeparator, -1)) {
-            urls.add(Path.of(entry).toUri().toURL());
+            // Vert.x would load today's cluster manager as a service, and link it with the release's node.
+            if (!entry.contains("gossip-cluster-manager")) {
+                urls.add(Path.of(entry).toUri().toURL());
+            }
         }
         return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
