@@ -8,8 +8,10 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.core.internal.wire.SecretProbe;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.driver.EngineConfigFactory;
+import io.gossip.transport.internal.security.ReplayProtectedDatagramEncryption;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +131,22 @@ class EncryptedClusterTest {
         assertThat(one.health().refused().values())
                 .allSatisfy(count -> assertThat(count).isPositive());
         assertThat(plain.health().refused()).isEmpty();
+    }
+
+    @Test
+    void aProbeGetsOneEncryptedResponseThatIsNoLongerThanItself() {
+        GossipNode node = fixture.start(encrypted("one", OLD));
+        RecordingSocket outsider = RecordingSocket.open(fixture.vertx, wire, GossipAddress.parse("10.9.0.9:0"));
+
+        Waiting.result(outsider.send(SecretProbe.bytes(), node.listenAddress()));
+        Waiting.until(() -> wire.recorded().size() > 1, wire::recorded);
+
+        assertThat(wire.recorded()).hasSize(2);
+        byte[] response = wire.recorded().get(1).datagram();
+        assertThat(ReplayProtectedDatagramEncryption.isEncrypted(response)).isTrue();
+        assertThat(response).hasSizeLessThanOrEqualTo(SecretProbe.bytes().length);
+        assertThat(node.health().refused().values()).containsOnly(0L);
+        assertThat(versions(node).keySet()).containsExactly(node.self());
     }
 
     private static Map<NodeIdentity, Long> versions(GossipNode node) {

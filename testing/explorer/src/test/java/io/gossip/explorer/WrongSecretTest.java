@@ -13,6 +13,7 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.PlainDatagrams;
+import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -128,6 +129,40 @@ class WrongSecretTest {
         });
     }
 
+    /** The old members do not list the new one, and its only silent seed would hold it for just 30 s. */
+    @ParameterizedTest
+    @CsvSource({"b, shop", "ba, shop", "a, other"})
+    void theOnlySeedNodeHoldsAMemberWithAWrongSecretOrClusterId(String secrets, String clusterId) {
+        run(cluster -> {
+            cluster.shared.setClusterId("shop");
+            cluster.awaitReady(List.of(cluster.start("a"), cluster.startUnlisted("a")));
+            cluster.shared.setClusterId(clusterId);
+            Member wrong = cluster.startUnlisted(secrets);
+
+            cluster.assertHeldAfter(100, List.of(wrong));
+
+            cluster.stop(wrong);
+            cluster.shared.setClusterId("shop");
+            cluster.awaitReady(List.of(cluster.startUnlisted("a")));
+        });
+    }
+
+    /** They meet within the join, and are a majority of their seeds. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a", ""})
+    void newMembersThatAreEachOthersSeedsAreHeldByOneOldSeedNode(String oldSecrets) {
+        run(cluster -> {
+            cluster.awaitReady(cluster.startAll(oldSecrets));
+            List<Host> hosts = List.of(cluster.newHost(), cluster.newHost());
+            hosts.forEach(
+                    host -> cluster.shared.addSeedNode(host.gossipAddress().toString()));
+
+            cluster.assertHeldAfter(
+                    100,
+                    hosts.stream().map(host -> host.start(cluster.options("b"))).toList());
+        });
+    }
+
     @Test
     void aSeedNodeWithASecretDoesNotTakeAProbeForAnUnencryptedMember() {
         run(cluster -> {
@@ -143,7 +178,6 @@ class WrongSecretTest {
         });
     }
 
-    /** Nobody tells the unlisted member of its wrong secret, so it becomes ready. */
     @Test
     void aMemberThatIsNoSeedNodeReleasesNobodyByServingOrCrashing() {
         run(cluster -> {
@@ -152,7 +186,7 @@ class WrongSecretTest {
             List<Member> held = cluster.startAll("b");
             cluster.assertHeldAfter(15, held);
 
-            Member unlisted = cluster.startUnlisted("b");
+            Member unlisted = cluster.newHost().start(cluster.options("b").setStartHold(StartHold.OFF));
             cluster.awaitReady(List.of(unlisted));
             cluster.assertHeldAfter(70, held);
             unlisted.kill();
@@ -177,8 +211,9 @@ class WrongSecretTest {
         });
     }
 
+    /** It cannot be told from a member with a wrong cluster id. */
     @Test
-    void aStaleSeedAddressInAnotherClusterOnlyCountsAsSilent() {
+    void aStaleSeedAddressInAnotherClusterHoldsUntilTheNameDropsIt() {
         run(cluster -> {
             Host foreign = cluster.newHost();
             cluster.listed.add(foreign.start(cluster.options("b")
@@ -186,8 +221,9 @@ class WrongSecretTest {
                     .setListenAddress(foreign.gossipAddress())
                     .setSeedNodes(List.of())));
             Member first = cluster.start("a");
-            cluster.simulation.sleep(ofSeconds(25));
-            assertThat(reason(first)).contains("do not respond");
+            cluster.assertHeldAfter(40, List.of(first));
+
+            cluster.listed.remove(0);
 
             cluster.awaitReady(List.of(first));
         });

@@ -68,9 +68,9 @@ public final class SeedProbe {
                 .forEach(this::contact);
     }
 
-    /** Tests whether the first few of these seed nodes that do not answer belong to a cluster without a secret. */
-    public void probeOpen(List<GossipAddress> seeds) {
-        presence.unanswered(seeds).stream().limit(MAX_PROBED_SEEDS).forEach(NodeInternals.of(node)::probeOpenSeed);
+    /** Tests whether the first few of these seed nodes that do not answer have another secret, or none. */
+    public void probeSecrets(List<GossipAddress> seeds) {
+        presence.unanswered(seeds).stream().limit(MAX_PROBED_SEEDS).forEach(NodeInternals.of(node)::probeSecret);
     }
 
     /** Starts a handshake with a seed node. */

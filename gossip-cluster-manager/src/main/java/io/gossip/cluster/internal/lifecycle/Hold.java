@@ -183,7 +183,7 @@ final class Hold {
         return facts.others.needVoters() ? besideOthers(facts) : release();
     }
 
-    /** Only a seed node confirms the secret, because nobody tells another member of a wrong one. */
+    /** Only a seed node confirms the secret, because another member may serve without having learned of a wrong one. */
     private static boolean mayHaveWrongSecret(Facts facts) {
         return facts.seeds.hasOtherSecret() && (facts.others.areMissing() || !facts.hasMetSeed);
     }

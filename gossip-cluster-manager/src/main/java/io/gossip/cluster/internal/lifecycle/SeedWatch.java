@@ -57,9 +57,10 @@ final class SeedWatch {
     void poll(ClusterAccess access, boolean isHeld) {
         if (++polls % POLLS_BETWEEN_LOOKUPS == 0 && isHeld) {
             NodeInternals.of(node).refreshSeeds();
-            probe.probeOpen(access.seedAddresses()); // not sooner, because members of 0.9.0 warn of it
         }
         if (polls % POLLS_BETWEEN_PROBES == 0) {
+            // Also during the join, because new members that meet each other are released at its end.
+            probe.probeSecrets(access.seedAddresses());
             if (isHeld) {
                 probe.contactSilent(access.seedAddresses());
             }

@@ -11,7 +11,7 @@ import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.table.MemberEvent;
 import io.gossip.core.internal.table.MemberTable;
-import io.gossip.core.internal.wire.OpenSeedProbe;
+import io.gossip.core.internal.wire.SecretProbe;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipNodeOptions;
@@ -145,10 +145,10 @@ public final class NodeRuntime {
         seeds.begin(isClusterManager, rounds::start);
     }
 
-    /** Sends an {@link OpenSeedProbe}, if this node refuses unencrypted datagrams. A response then counts as a mismatch of secrets. */
-    public Future<Void> probeOpenSeed(GossipAddress seed) {
+    /** Sends a {@link SecretProbe}, if this node refuses unencrypted datagrams. A response that it cannot read then counts as a mismatch. */
+    public Future<Void> probeSecret(GossipAddress seed) {
         return options().getSecretFile() != null && options().getPlain() == PlainDatagrams.REFUSE
-                ? socket.send(OpenSeedProbe.bytes(), seed, Purpose.SEED)
+                ? socket.send(SecretProbe.bytes(), seed, Purpose.SEED)
                 : Future.succeededFuture();
     }
 

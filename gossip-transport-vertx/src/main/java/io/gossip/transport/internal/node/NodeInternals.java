@@ -224,12 +224,12 @@ public final class NodeInternals {
     }
 
     /**
-     * Makes a seed node that has no secret show itself among the {@link #seedsWithOtherSecret}, if this node requires one.
+     * Makes a seed node that has another secret, or none, show itself among the {@link #seedsWithOtherSecret}, if this node requires one.
      *
      * @return completes when the probe has been sent; fails if it cannot be sent or the node is closed
      */
-    public Future<Void> probeOpenSeed(GossipAddress seed) {
-        return node.invoker().whileRunning(() -> node.runtime().probeOpenSeed(seed));
+    public Future<Void> probeSecret(GossipAddress seed) {
+        return node.invoker().whileRunning(() -> node.runtime().probeSecret(seed));
     }
 
     /**

@@ -2,7 +2,7 @@
 package io.gossip.transport.internal.security;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.wire.OpenSeedProbe;
+import io.gossip.core.internal.wire.SecretProbe;
 import io.gossip.transport.Datagram;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.PlainDatagrams;
@@ -129,7 +129,7 @@ public final class EncryptedTransport implements Transport {
 
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
-            boolean staysPlain = plain == PlainDatagrams.SEND || OpenSeedProbe.matches(datagram);
+            boolean staysPlain = plain == PlainDatagrams.SEND || SecretProbe.matches(datagram);
             return super.send(staysPlain ? datagram : encryption.encrypt(datagram, target), target);
         }
 
@@ -140,10 +140,9 @@ public final class EncryptedTransport implements Transport {
         }
 
         private void received(Datagram datagram) {
-            if (OpenSeedProbe.matches(datagram.bytes())) {
-                return; // its sender has a secret too, and may only have been cut off
-            }
-            if (ReplayProtectedDatagramEncryption.isEncrypted(datagram.bytes())) {
+            if (SecretProbe.matches(datagram.bytes())) {
+                super.send(encryption.probeResponse(), datagram.source()); // if it is lost, another probe follows
+            } else if (ReplayProtectedDatagramEncryption.isEncrypted(datagram.bytes())) {
                 encryption.decrypt(datagram.bytes(), datagram.source(), new DecryptionResult(datagram));
             } else if (plain == PlainDatagrams.REFUSE) {
                 reject(DatagramRejectionReason.PLAIN, datagram);

@@ -125,6 +125,14 @@ public final class ReplayProtectedDatagramEncryption {
         return lastEncrypted;
     }
 
+    /**
+     * {@return a challenge that verifies nobody} It shows the receiver only whether the two share a secret and a cluster id, and
+     * needs no state.
+     */
+    byte[] probeResponse() {
+        return greeting(self, Random128.NONE);
+    }
+
     /** Decrypts a datagram that {@linkplain #isEncrypted is encrypted}. */
     public void decrypt(byte[] datagram, GossipAddress source, Sink sink) {
         if (datagram.length < BYTES) {
