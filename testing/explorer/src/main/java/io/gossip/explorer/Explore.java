@@ -48,7 +48,7 @@ public final class Explore {
     private boolean explore() {
         out.println("Exploring from seed " + search.firstSeed());
         if (search.jobs() == 1) {
-            drive(Report::of);
+            drive(seed -> Report.of(RandomScenario.of(seed, search.hasDefaults())));
         } else {
             driveWorkers();
         }
@@ -81,7 +81,7 @@ public final class Explore {
 
     private void driveWorkers() {
         Runnable drive = () -> {
-            try (Worker worker = new Worker(search.isSmall())) {
+            try (Worker worker = new Worker(search.isSmall(), search.hasDefaults())) {
                 drive(worker::run);
             }
         };
@@ -105,7 +105,7 @@ public final class Explore {
         out.println(
                 "\n=== Shrinking seed " + randomSeed + " for " + checker + ", in at most " + SHRINK_ATTEMPTS + " runs");
         Scenario smallest = Shrinker.shrink(
-                RandomScenario.of(randomSeed),
+                RandomScenario.of(randomSeed, search.hasDefaults()),
                 scenario -> Report.of(scenario).violations().containsKey(checker),
                 SHRINK_ATTEMPTS);
         out.println((checker.equals(Report.ABORTED) ? "" : Runner.run(smallest) + "\n\n") + smallest + "\n");

@@ -3,7 +3,6 @@ package io.gossip.explorer;
 
 import io.gossip.explorer.run.Outcome;
 import io.gossip.explorer.run.Runner;
-import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Trait;
 import io.vertx.core.json.JsonObject;
@@ -29,11 +28,6 @@ record Report(
 
     /** Vert.x draws these at random, so they would make the reports of equal runs differ. */
     private static final Pattern REPLY_ADDRESS = Pattern.compile("__vertx\\.reply\\.[0-9a-f-]+");
-
-    /** Runs the random scenario of a seed. */
-    static Report of(long randomSeed) {
-        return of(RandomScenario.of(randomSeed));
-    }
 
     static Report of(Scenario scenario) {
         long randomSeed = scenario.randomSeed();

@@ -24,12 +24,12 @@ import java.util.stream.LongStream;
 record Search(Duration duration, long firstSeed, Map<String, String> options) {
     static final String USAGE =
             "Usage: .ci/explore MINUTES [FIRST_SEED] [--seeds=COUNT] [--skip=SEED,...] [--jobs=COUNT] [--disks]"
-                    + " [--verticles] [--no-verticles] [--harsh] [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
+                    + " [--verticles] [--no-verticles] [--harsh] [--defaults] [--fail-fast] [--no-shrink] [--verbose], with minutes such as 10 or 0.5, and seeds of at most 18 digits";
 
     private static final int MIN_SEEDS_FOR_COVERAGE = 100;
     private static final String SEED = "-?[0-9]{1,18}";
     private static final String OPTION = "--(seeds=[1-9][0-9]{0,8}|jobs=[1-9][0-9]{0,2}|skip=(" + SEED + "(," + SEED
-            + ")*+)?|disks|verticles|no-verticles|harsh|fail-fast|no-shrink|verbose)";
+            + ")*+)?|disks|verticles|no-verticles|harsh|defaults|fail-fast|no-shrink|verbose)";
 
     /** {@return the search; empty if the arguments are wrong} */
     static Optional<Search> parse(List<String> arguments, long defaultSeed) {
@@ -91,6 +91,10 @@ record Search(Duration duration, long firstSeed, Map<String, String> options) {
                 duration.isZero() && !options.containsKey("--seeds")
                         ? 1
                         : Runtime.getRuntime().availableProcessors());
+    }
+
+    boolean hasDefaults() {
+        return options.containsKey("--defaults");
     }
 
     boolean failsFast() {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
+import io.gossip.explorer.scenario.RandomScenario;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,11 +22,16 @@ final class Worker implements AutoCloseable {
             "-XX:(.*HugePages|\\w*(Inline|Loop|TypeProfile|Metaspace)\\w*=\\w+)";
 
     private final boolean isShortLived;
+    private final boolean hasDefaults;
     private Process process;
 
-    /** @param isShortLived whether to do without the optimizing compiler, which pays off only after a minute or two */
-    Worker(boolean isShortLived) {
+    /**
+     * @param isShortLived whether to do without the optimizing compiler, which pays off only after a minute or two
+     * @param hasDefaults see {@link RandomScenario#of(long, boolean)}
+     */
+    Worker(boolean isShortLived, boolean hasDefaults) {
         this.isShortLived = isShortLived;
+        this.hasDefaults = hasDefaults;
         process = start();
     }
 
@@ -48,7 +54,8 @@ final class Worker implements AutoCloseable {
                     "-Dslf4j.internal.verbosity=ERROR",
                     "-cp",
                     System.getProperty("java.class.path"),
-                    Worker.class.getName());
+                    Worker.class.getName(),
+                    Boolean.toString(hasDefaults));
             return new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
@@ -84,18 +91,20 @@ final class Worker implements AutoCloseable {
     public static void main(String[] arguments) {
         CompletableFuture<?> parentEnd =
                 ProcessHandle.current().parent().orElseThrow().onExit();
-        CompletableFuture<?> work = CompletableFuture.runAsync(Worker::serve, task -> {
-            Thread thread = new Thread(task);
-            thread.setDaemon(true);
-            thread.start();
-        });
+        CompletableFuture<?> work =
+                CompletableFuture.runAsync(() -> serve(Boolean.parseBoolean(arguments[0])), task -> {
+                    Thread thread = new Thread(task);
+                    thread.setDaemon(true);
+                    thread.start();
+                });
         CompletableFuture.anyOf(parentEnd, work).join();
     }
 
-    private static void serve() {
+    private static void serve(boolean hasDefaults) {
         BufferedReader seeds = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         PrintStream reports = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         seeds.lines()
-                .forEach(seed -> reports.println(Report.of(Long.parseLong(seed)).toJson()));
+                .map(seed -> RandomScenario.of(Long.parseLong(seed), hasDefaults))
+                .forEach(scenario -> reports.println(Report.of(scenario).toJson()));
     }
 }

@@ -30,7 +30,7 @@ class FixedSeeds {
     private static final int REPEATS = "all".equals(System.getProperty("gossip.repeats")) ? Integer.MAX_VALUE : 3;
 
     private static Map<Long, Report> run(Stream<Long> seeds) {
-        try (Worker worker = new Worker(FIRST_SEEDS == 0)) {
+        try (Worker worker = new Worker(FIRST_SEEDS == 0, false)) {
             return seeds.collect(Collectors.toMap(seed -> seed, worker::run));
         }
     }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Trait;
+import io.gossip.explorer.scenario.Verticles;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SearchTest {
@@ -38,6 +40,21 @@ class SearchTest {
         assertThat(summary.idleCheckers())
                 .contains(Checker.LONG_POLLS)
                 .doesNotContain(Checker.PROVIDERS, Checker.QUORUM);
+    }
+
+    @Test
+    void withDefaultsEverySeedHasASecretAndNoOtherSettingThanADirectory() {
+        assertThat(LongStream.range(Verticles.FIRST_SEED, Verticles.FIRST_SEED + 200))
+                .allSatisfy(seed -> assertThat(RandomScenario.of(seed, true).traits())
+                        .contains(Trait.SECRET)
+                        .isSubsetOf(
+                                Trait.SECRET,
+                                Trait.DISKS,
+                                Trait.ORDINARY,
+                                Trait.LATE_SPARES,
+                                Trait.FULL_WORKLOAD,
+                                Trait.VERTICLES,
+                                Trait.NO_MANAGER));
     }
 
     @Test

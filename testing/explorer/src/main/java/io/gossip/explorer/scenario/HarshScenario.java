@@ -45,8 +45,8 @@ final class HarshScenario extends RandomScenario {
     private final TreeSet<Long> healings = new TreeSet<>();
     private boolean isLongFaultDue;
 
-    HarshScenario(long randomSeed) {
-        super(randomSeed);
+    HarshScenario(long randomSeed, boolean hasDefaults) {
+        super(randomSeed, hasDefaults);
         int size = size(SIZES);
         begin(size, size == 1 ? Seeds.FIRST : pick(List.of(Seeds.values())), !oneIn(4));
         scenario = scenario.with(Trait.LATE_SPARES);

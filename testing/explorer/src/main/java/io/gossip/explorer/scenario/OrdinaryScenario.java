@@ -26,8 +26,8 @@ final class OrdinaryScenario extends RandomScenario {
     private long faultMillis;
     private long lastFaultMillis;
 
-    OrdinaryScenario(long randomSeed) {
-        super(randomSeed);
+    OrdinaryScenario(long randomSeed, boolean hasDefaults) {
+        super(randomSeed, hasDefaults);
         begin(size(SIZES), Seeds.NAME, !oneIn(8));
         scenario = scenario.with(Trait.ORDINARY);
         faults = some(

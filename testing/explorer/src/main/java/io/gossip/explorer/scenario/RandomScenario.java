@@ -35,15 +35,27 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     /** The sum of the sleeps. The waits come on top, so healings can be aimed at only roughly. */
     long nowMillis;
 
-    RandomScenario(long randomSeed) {
+    private final boolean hasDefaults;
+
+    RandomScenario(long randomSeed, boolean hasDefaults) {
+        this.hasDefaults = hasDefaults;
         random = new SplittableRandom(randomSeed).split();
         scenario = Scenario.of(randomSeed, 1, Seeds.FIRST);
     }
 
     public static Scenario of(long randomSeed) {
-        RandomScenario generator =
-                randomSeed % 2 == 0 ? new OrdinaryScenario(randomSeed) : new HarshScenario(randomSeed);
-        return Verticles.addTo(Hiccups.addTo(Autoscaler.addTo(Exits.addTo(Races.addTo(generator.generate())))));
+        return of(randomSeed, false);
+    }
+
+    /** @param hasDefaults whether the members have a secret, and otherwise default settings. The seed's steps then differ too */
+    public static Scenario of(long randomSeed, boolean hasDefaults) {
+        RandomScenario generator = randomSeed % 2 == 0
+                ? new OrdinaryScenario(randomSeed, hasDefaults)
+                : new HarshScenario(randomSeed, hasDefaults);
+        Scenario scenario =
+                Verticles.addTo(Hiccups.addTo(Autoscaler.addTo(Exits.addTo(Races.addTo(generator.generate())))));
+        // Verticles chooses these two itself.
+        return hasDefaults ? scenario.with(Trait.SECRET).without(Trait.SHORT_TOMBSTONES) : scenario;
     }
 
     abstract Scenario generate();
@@ -63,6 +75,10 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
                 List.of());
         if (hasDisks()) {
             scenario = scenario.with(Trait.DISKS);
+        }
+        if (hasDefaults) {
+            scenario = scenario.with(Trait.SECRET);
+            return;
         }
         if (Math.floorMod(scenario.randomSeed(), 40) >= 30) {
             scenario = scenario.with(Trait.OLD);
@@ -97,7 +113,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
     }
 
     void sometimes(int rarity, Trait trait) {
-        if (oneIn(rarity)) {
+        if (!hasDefaults && oneIn(rarity)) {
             scenario = scenario.with(trait);
         }
     }
