@@ -75,6 +75,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
     GossipNodeOptions options() {
         return new GossipNodeOptions()
                 .setClusterId(clusterId)
+                .setSecretFile(secretFile().toString())
                 .setListenAddress("127.0.0.1:0")
                 .setSeedNodes(ready.stream().map(MemberHandle::address).toList());
     }
@@ -126,6 +127,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 .put("monitored", release == Release.CURRENT);
         // Without the second option, a full collection leaves some garbage in place.
         List<String> options = new ArrayList<>(List.of("-Xmx" + heapMiB + "m", "-XX:MarkSweepAlwaysCompactCount=1"));
+        options.add("-Dgossip.secret-file=" + secretFile());
         options.addAll(release.settings());
         options.addAll(jvmOptions);
         List<String> java =

@@ -71,9 +71,7 @@ class RollingUpgradeIT {
         try (Network network = Network.switched(); // on a loopback, all connections have the same source address
                 ProcessCluster cluster = new ProcessCluster("blocked-in-upgrade-" + count, network, 256)) {
             cluster.start(count, Release.PREVIOUS);
-            for (int i = 0; i < 2; i++) {
-                cluster.awaitReady(cluster.launch(Release.CURRENT, "-Dgossip.plain=send"));
-            }
+            cluster.start(2, Release.CURRENT);
             List<MemberHandle> old = cluster.members(Release.PREVIOUS);
             List<MemberHandle> upgraded = cluster.members(Release.CURRENT);
             sessions.store(cluster.members(), SessionClient.range(0, 100));
