@@ -74,7 +74,7 @@ interface World {
 
     static Future<String> join(Vertx vertx, String address, String seed) {
         GossipNodeOptions node =
-                new GossipNodeOptions().setListenAddress(address).addSeedNode(seed);
+                GossipNodeOptions.ofProcess().setListenAddress(address).addSeedNode(seed);
         return vertx.deployVerticle(new GossipVerticle(new GossipOptions().setNode(node)));
     }
 }

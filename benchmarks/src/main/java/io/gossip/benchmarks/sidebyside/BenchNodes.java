@@ -39,9 +39,9 @@ final class BenchNodes {
         return GossipAddress.of(new byte[] {127, 0, 0, 1}, port);
     }
 
-    /** Returns options that set only the member's identity and address. */
+    /** Returns options that set only the member's identity and address, beside the settings of the process. */
     static GossipNodeOptions defaultOptions(int i, int port) {
-        return new GossipNodeOptions()
+        return GossipNodeOptions.ofProcess()
                 .setNodeId(id(i))
                 .setGeneration(FIRST_GENERATION + i)
                 .setClusterId(CLUSTER_ID)
