@@ -81,6 +81,9 @@ final class ProgressExemptions {
         if (operation.kind.isConsistent()) {
             Reason outage = groups.forOutage(life, from - Faults.RECONNECT_MILLIS, to);
             Group group = life.groupAt(to);
+            if (outage == null && failsWithLostLock(operation)) {
+                return Reason.HELD_LOCK;
+            }
             if (outage != null || operation.kind != Operation.Kind.LOCK || group == null) {
                 return outage;
             }
@@ -97,6 +100,21 @@ final class ProgressExemptions {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /**
+     * {@return whether an operation failed together with one from before its member lost a lock} The member learns only from a leader
+     * that its session has ended, and cannot tell which of its waiting operations come from the former holder.
+     */
+    private boolean failsWithLostLock(Operation operation) {
+        return history.holds.stream()
+                .filter(hold -> hold.life.equals(operation.life) && hold.wasRevoked && hold.to() <= operation.invoked)
+                .anyMatch(hold -> history.operations.stream()
+                        .anyMatch(earlier -> earlier.life.equals(operation.life)
+                                && earlier.kind.isConsistent()
+                                && !earlier.hasSucceeded()
+                                && earlier.invoked < hold.to()
+                                && Math.abs(earlier.returned - operation.returned) < 1));
     }
 
     private @Nullable Reason forRequest(Life sender, Life owner, double from, double to) {
