@@ -127,7 +127,7 @@ final class ReloadIT {
     }
 
     @Test
-    void invalidFileChangesNothingAndIsLoggedOnce() throws IOException {
+    void invalidFileIsLoggedOnceWhileATokenFileChanges() throws IOException {
         write("tokens", NEW_TOKEN);
         write("gossip.yaml", REST);
         try (GossipProcess member =
@@ -137,9 +137,10 @@ final class ReloadIT {
             member.awaitErr("nothing was changed");
             // Trigger another reload while the file still has the same error.
             write("tokens", OLD_TOKEN);
-            assertThat(status(url + "/members", NEW_TOKEN)).isEqualTo(200);
+            LocalNode.await("the token file is applied", () -> status(url + "/members", OLD_TOKEN) == 200);
+            assertThat(status(url + "/members", NEW_TOKEN)).isEqualTo(401);
             write("gossip.yaml", REST + "seed: [\"127.0.0.1:1\"]\n");
-            LocalNode.await("the repaired file is applied", () -> status(url + "/members", OLD_TOKEN) == 200);
+            member.awaitErr("Configuration reloaded, applied: seed");
             member.terminate();
             assertThat(member.exitStatus()).isZero();
             assertThat(member.err().lines().filter(line -> line.contains("nothing was changed")))
