@@ -2,7 +2,6 @@
 package io.gossip.benchmarks.sidebyside;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.wire.MessageType;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.Transport;
 import io.gossip.transport.UdpTransport;
@@ -13,11 +12,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** A UDP transport that counts what it sends, and can simulate packet loss. */
 final class MeteredUdpTransport implements Transport {
-    private static final int TYPE_AT = 3;
-
     final LongAdder messages = new LongAdder();
     final LongAdder bytes = new LongAdder();
-    final LongAdder ackBytes = new LongAdder();
     final LongAdder failed = new LongAdder();
     volatile int dropPermille;
 
@@ -51,9 +47,6 @@ final class MeteredUdpTransport implements Transport {
             }
             messages.increment();
             bytes.add(datagram.length);
-            if (datagram.length > TYPE_AT && datagram[TYPE_AT] == MessageType.ACK.code()) {
-                ackBytes.add(datagram.length);
-            }
             Future<Void> sent = super.send(datagram, target);
             if (!sent.succeeded()) {
                 sent.onFailure(failure -> failed.increment());

@@ -93,19 +93,16 @@ final class PropagationRun {
         return cluster;
     }
 
-    /**
-     * Measures awaited writes. The bytes cover all ACKs: receipt requests, receipts and pushes, even those after the
-     * last receipt.
-     */
+    /** Measures awaited writes. The bytes include the gossip rounds of about 100 ms, because encryption hides the type of a datagram. */
     private void awaitedOneByOne(BenchCluster cluster, WriteWorkload writes) throws Exception {
         LatencySamples times = new LatencySamples();
-        long before = cluster.transport.ackBytes.sum();
+        long before = cluster.transport.bytes.sum();
         for (int i = 0; i < WRITES; i++) {
             times.add(confirmedMillis(writes.awaited(1, size)));
             TimeUnit.MILLISECONDS.sleep(100);
         }
         put("awaited_ms", times.percentile(0.5));
-        result.put("awaited_bytes", (cluster.transport.ackBytes.sum() - before) / WRITES);
+        result.put("awaited_bytes", (cluster.transport.bytes.sum() - before) / WRITES);
     }
 
     private void awaitedInARow() throws Exception {
