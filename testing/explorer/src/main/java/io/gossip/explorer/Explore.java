@@ -54,7 +54,8 @@ public final class Explore {
         }
 
         // A few scenarios cannot give every checker something to check.
-        List<String> shortfalls = search.isSmall() || hasGivenUp() ? List.of() : summary.shortfalls();
+        List<String> shortfalls =
+                search.isSmall() || hasGivenUp() ? List.of() : summary.shortfalls(search.hasDefaults());
         shortfalls.forEach(shortfall -> out.println("FAILED: " + shortfall));
         out.println(summary);
         if (search.shrinks()) {

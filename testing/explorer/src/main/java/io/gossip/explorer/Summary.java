@@ -122,11 +122,18 @@ final class Summary {
                 .toList();
     }
 
-    /** {@return why the search proves too little, even if no scenario has failed} */
-    List<String> shortfalls() {
+    /**
+     * {@return why the search proves too little, even if no scenario has failed}
+     *
+     * @param hasDefaults whether all members had default settings, whose limits no scenario reaches
+     */
+    List<String> shortfalls(boolean hasDefaults) {
         List<String> shortfalls = new ArrayList<>();
-        if (!idleCheckers().isEmpty()) {
-            shortfalls.add(idleCheckers() + " had nothing to check. Search for longer");
+        List<Checker> idle = idleCheckers().stream()
+                .filter(checker -> !hasDefaults || checker != Checker.LIMITS)
+                .toList();
+        if (!idle.isEmpty()) {
+            shortfalls.add(idle + " had nothing to check. Search for longer");
         }
         if (100 * ordinary.getOrDefault(READS, 0L) < MIN_JUDGED_PERCENT * cases(ordinary, READS)) {
             shortfalls.add("In ordinary scenarios, only " + share(ordinary, READS) + " session reads were judged, but "

@@ -60,10 +60,10 @@ class ExploreTest {
         summary.add(new Report(1, 1, 1, Map.of(Summary.READS, 1L, exempt, 9L), Map.of()));
         summary.add(new Report(2, 2, 1, Map.of(Summary.ORDINARY, 1L, Summary.READS, 80L, exempt, 20L), Map.of()));
         assertThat(summary.toString()).containsPattern("session reads +80 % of 100 +10 % of 10\n");
-        assertThat(summary.shortfalls()).noneMatch(text -> text.contains(Summary.READS));
+        assertThat(summary.shortfalls(false)).noneMatch(text -> text.contains(Summary.READS));
 
         summary.add(new Report(4, 4, 1, Map.of(Summary.ORDINARY, 1L, exempt, 1L), Map.of()));
-        assertThat(summary.shortfalls()).anyMatch(text -> text.contains("79 % of 101 session reads"));
+        assertThat(summary.shortfalls(false)).anyMatch(text -> text.contains("79 % of 101 session reads"));
     }
 
     @Test

@@ -60,7 +60,7 @@ class FixedSeeds {
         Summary summary = new Summary();
         reports.values().forEach(summary::add);
         System.out.println(summary.totals() + ", violations: " + summary.failingSeeds());
-        assertThat(summary.shortfalls()).isEmpty();
+        assertThat(summary.shortfalls(false)).isEmpty();
         assertThat(Action.values())
                 .filteredOn(Action::isFault)
                 .allMatch(fault -> reports.values().stream()
