@@ -103,7 +103,7 @@ final class ProgressExemptions {
     }
 
     /**
-     * {@return whether an operation failed together with one from before its member lost a lock} The member learns only from a leader
+     * {@return whether an operation failed together with one from the outage in which its member lost a lock} The member learns only from a leader
      * that its session has ended, and cannot tell which of its waiting operations come from the former holder.
      */
     private boolean failsWithLostLock(Operation operation) {
@@ -114,7 +114,8 @@ final class ProgressExemptions {
                                 && earlier.kind.isConsistent()
                                 && !earlier.hasSucceeded()
                                 && earlier.invoked < hold.to()
-                                && Math.abs(earlier.returned - operation.returned) < 1));
+                                && Math.abs(earlier.returned - operation.returned) < 1
+                                && groups.forOutage(earlier.life, earlier.invoked, earlier.returned) != null));
     }
 
     private @Nullable Reason forRequest(Life sender, Life owner, double from, double to) {
