@@ -212,18 +212,20 @@ class WrongSecretTest {
     }
 
     /** It cannot be told from a member with a wrong cluster id. */
-    @Test
-    void aStaleSeedAddressInAnotherClusterHoldsUntilTheNameDropsIt() {
+    @ParameterizedTest(name = "the name lists members that are not ready: {0}")
+    @ValueSource(booleans = {true, false})
+    void aStaleSeedAddressInAnotherClusterHoldsUntilTheNameDropsIt(boolean isListed) {
         run(cluster -> {
             Host foreign = cluster.newHost();
             cluster.listed.add(foreign.start(cluster.options("b")
                     .setClusterId("other")
                     .setListenAddress(foreign.gossipAddress())
                     .setSeedNodes(List.of())));
-            Member first = cluster.start("a");
+            Member first = isListed ? cluster.start("a") : cluster.startUnlisted("a");
             cluster.assertHeldAfter(40, List.of(first));
 
             cluster.listed.remove(0);
+            cluster.simulation.sleep(ofSeconds(isListed ? 0 : 90));
 
             cluster.awaitReady(List.of(first));
         });
@@ -252,6 +254,20 @@ class WrongSecretTest {
             cluster.listed.stream().filter(member -> !member.hasEnded()).forEach(Member::kill);
 
             cluster.awaitReady(cluster.startAll("ab", "ba", "ba"));
+        });
+    }
+
+    /** No member is ever live at the seed address, and the one behind it encrypts with another secret. */
+    @Test
+    void aMemberJoinsThroughALoadBalancerInTheMiddleOfARotation() {
+        run(cluster -> {
+            Host balancer = cluster.newHost();
+            cluster.simulation
+                    .network()
+                    .forwardGossip(balancer, cluster.form("ab").get(0).host());
+            cluster.shared.setSeedNodes(List.of(balancer.gossipAddress()));
+
+            cluster.assertReadyWithData(cluster.startUnlisted("ba"));
         });
     }
 

@@ -60,7 +60,7 @@ final class SeedWatch {
         }
         if (polls % POLLS_BETWEEN_PROBES == 0) {
             // Also during the join, because new members that meet each other are released at its end.
-            probe.probeSecrets(access.seedAddresses());
+            probe.probeSecrets(currentSeeds(access));
             if (isHeld) {
                 probe.contactSilent(access.seedAddresses());
             }
@@ -89,11 +89,13 @@ final class SeedWatch {
                 }));
     }
 
-    /** {@return whether one of these members has a seed address, or has taken over its port} */
+    /** {@return whether one of these members has a seed address, has taken over its port, or may be behind a forwarded one} */
     boolean isAnySeed(ClusterAccess access, Stream<NodeIdentity> members) {
         List<GossipAddress> seeds = access.seedAddresses();
         List<NodeIdentity> live = seeds.stream().flatMap(presence::liveAt).toList();
-        return members.anyMatch(member -> seeds.contains(member.gossipAddress()) || live.contains(member));
+        boolean isForwarded = !presence.unanswered(seeds).containsAll(presence.silent(seeds));
+        return members.anyMatch(
+                member -> isForwarded || seeds.contains(member.gossipAddress()) || live.contains(member));
     }
 
     /**
@@ -104,11 +106,7 @@ final class SeedWatch {
      */
     SeedSilence silence(ClusterAccess access, boolean isHeldForSeeds, long dataPeers) {
         SeedLookups lookups = NodeInternals.of(node).seedLookups();
-        // After a restart of all members, a name that lists only ready ones would otherwise hold them for ever.
-        Set<GossipAddress> withdrawn = level == StartHold.MEMBERS ? lookups.withdrawn() : Set.of();
-        List<GossipAddress> seeds = access.seedAddresses().stream()
-                .filter(seed -> !withdrawn.contains(seed) || presence.isLiveAt(seed))
-                .toList();
+        List<GossipAddress> seeds = currentSeeds(access);
         List<GossipAddress> unanswered =
                 level == StartHold.STRICT ? probe.mayBeCutOff(access, false) : probe.mayBeCutOff(access);
         List<GossipAddress> silent = unanswered.stream().filter(seeds::contains).toList();
@@ -132,6 +130,16 @@ final class SeedWatch {
                 isKnownOnlyAsSeed(),
                 presence.silent(NodeInternals.of(node).seedsWithOtherSecret()),
                 silent.stream().anyMatch(NodeInternals.of(node).seedReplies()::isRejecting));
+    }
+
+    /** After a restart of all members, the last addresses of a name that lists only ready ones would hold them for ever. */
+    private List<GossipAddress> currentSeeds(ClusterAccess access) {
+        Set<GossipAddress> withdrawn = level == StartHold.MEMBERS
+                ? NodeInternals.of(node).seedLookups().withdrawn()
+                : Set.of();
+        return access.seedAddresses().stream()
+                .filter(seed -> !withdrawn.contains(seed) || presence.isLiveAt(seed))
+                .toList();
     }
 
     private boolean isKnownOnlyAsSeed() {

@@ -54,6 +54,10 @@ final class DatagramCipher {
         return find(secret) != null;
     }
 
+    boolean encryptsWith(int secret) {
+        return encryptor.secret() == secret;
+    }
+
     private @Nullable SharedSecret find(int number) {
         for (SharedSecret secret : secrets) {
             if (secret.number() == number) {

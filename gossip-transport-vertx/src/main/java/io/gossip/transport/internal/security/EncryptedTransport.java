@@ -168,12 +168,11 @@ public final class EncryptedTransport implements Transport {
             public void send(byte[] encrypted, GossipAddress target) {
                 EncryptedSocket.super.send(
                         encrypted, target); // if it is lost, the next message triggers another challenge
-                // After a skipped step of a rotation, this node rejects nothing,
-                // but the sender cannot read its challenge.
-                if (!ReplayProtectedDatagramEncryption.secretOf(encrypted)
-                        .equals(ReplayProtectedDatagramEncryption.secretOf(datagram.bytes()))) {
-                    mismatchHandler.accept(datagram.source());
-                }
+            }
+
+            @Override
+            public void usesOtherSecret() {
+                mismatchHandler.accept(datagram.source());
             }
 
             @Override

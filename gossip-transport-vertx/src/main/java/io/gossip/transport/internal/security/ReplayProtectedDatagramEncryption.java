@@ -45,6 +45,12 @@ public final class ReplayProtectedDatagramEncryption {
 
         /** Reports that the datagram was dropped. */
         void rejected(DatagramRejectionReason reason);
+
+        /**
+         * Reports that a sender that is not verified encrypts with another secret than this session. After a skipped step of a
+         * rotation, this session rejects nothing, but the sender cannot read it.
+         */
+        void usesOtherSecret();
     }
 
     private final DatagramCipher cipher;
@@ -126,11 +132,11 @@ public final class ReplayProtectedDatagramEncryption {
     }
 
     /**
-     * {@return a challenge that verifies nobody} It shows the receiver only whether the two share a secret and a cluster id, and
-     * needs no state.
+     * {@return a greeting without a challenge or a response} It shows the receiver only whether the two share a secret and a cluster
+     * id, so whoever relays it gains nothing.
      */
     byte[] probeResponse() {
-        return greeting(self, Random128.NONE);
+        return greeting(Random128.NONE, Random128.NONE);
     }
 
     /** Decrypts a datagram that {@linkplain #isEncrypted is encrypted}. */
@@ -158,6 +164,7 @@ public final class ReplayProtectedDatagramEncryption {
             unverified.add(
                     new UnverifiedSenderDatagramQueue.Message(header.session(), header.counter(), content, source));
             sink.send(greeting(sessions.challengeFor(header.session(), source), Random128.NONE), source);
+            compareSecrets(header, sink);
         } else if (header.kind() == GREETING && content.length == 2 * Random128.BYTES) {
             handleGreeting(header, sender, ByteBuffer.wrap(content), source, sink);
         } else {
@@ -193,10 +200,18 @@ public final class ReplayProtectedDatagramEncryption {
             boolean isVerifiedSource = verified != null || (sender != null && sender.source.equals(source));
             sink.send(greeting(isVerifiedSource ? Random128.NONE : expected, challenge), source);
         }
-        if (verified != null) {
+        if (verified == null) {
+            compareSecrets(header, sink);
+        } else {
             for (UnverifiedSenderDatagramQueue.Message message : unverified.take(header.session(), source)) {
                 deliver(verified, message.counter(), message.content(), source, sink);
             }
+        }
+    }
+
+    private void compareSecrets(EncryptedDatagramHeader header, Sink sink) {
+        if (!cipher.encryptsWith(header.secret())) {
+            sink.usesOtherSecret();
         }
     }
 

@@ -67,6 +67,9 @@ class ReplayProtectedDatagramEncryptionTest {
         public void rejected(DatagramRejectionReason reason) {
             rejected.add(reason);
         }
+
+        @Override
+        public void usesOtherSecret() {} // WrongSecretTest shows its effect
     }
 
     private Member member(String cluster, int maxSessions, SharedSecret... secrets) {
