@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class WebShop extends VerticleBase {
     private static final int EVENT_LOOPS = 4;
 
-    /** Short enough for a test to see a session expire. */
-    private static final long GUEST_TIMEOUT_MILLIS = 30_000;
-
     /** Instead of a time, makes a request work until the action {@code release}. The action {@code held} waits for such a request. */
     static final int HOLD = -1;
 
@@ -67,8 +64,9 @@ final class WebShop extends VerticleBase {
         Router router = Router.router(vertx);
         router.get("/stored/:id")
                 .respond(request -> store.get(request.pathParam("id")).map(WebShop::describe));
-        router.get("/guest/0").respond(request -> {
-            Session guest = store.createSession(GUEST_TIMEOUT_MILLIS).put("cart", JsonObject.of("book", true));
+        router.get("/guest/:timeoutMillis").respond(request -> {
+            Session guest = store.createSession(Long.parseLong(request.pathParam("timeoutMillis")))
+                    .put("cart", JsonObject.of("book", true));
             return store.put(guest).map(describe(guest));
         });
         router.get("/held/0").respond(request -> held.future().map(describe(null)));
