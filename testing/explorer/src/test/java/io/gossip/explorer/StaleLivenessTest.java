@@ -12,6 +12,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
@@ -47,6 +48,12 @@ class StaleLivenessTest {
 
             assertThat(live(simulation, members.get(1))).hasSize(4).doesNotContain(lost);
         });
+    }
+
+    /** The restarted member has the lower generation, and is declared dead in a partition before its predecessor is. */
+    @Test
+    void anUndetectedCrashDoesNotProveTheEndOfASuccessorWhoseClockWasSetBack() {
+        passes(RandomScenario.of(460_568_955_452_013L, true), Checker.CERTAIN_ENDS);
     }
 
     @Test

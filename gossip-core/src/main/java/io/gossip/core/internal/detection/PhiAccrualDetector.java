@@ -249,6 +249,11 @@ public final class PhiAccrualDetector {
         return heard[member] ? Math.max(0, nowNanos - lastSignNanos[member]) : -1;
     }
 
+    /** Returns whether the members in both slots have had an arrival, and the last one of {@code member} came first. */
+    public boolean fellSilentBefore(int member, int other) {
+        return heard[member] && heard[other] && lastSignNanos[member] - lastSignNanos[other] < 0;
+    }
+
     /**
      * Returns the silence after which a member is considered dead.
      *

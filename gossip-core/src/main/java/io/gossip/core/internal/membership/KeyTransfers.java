@@ -60,6 +60,13 @@ public final class KeyTransfers implements Copies {
         return kept != null && isRefilling(member) ? List.copyOf(kept.values()) : List.of();
     }
 
+    @Override
+    public boolean fellSilentBefore(NodeIdentity member, NodeIdentity other) {
+        TrackedMember first = members.find(member);
+        TrackedMember second = members.find(other);
+        return first != null && second != null && members.detector.fellSilentBefore(first.slot(), second.slot());
+    }
+
     public Optional<KeyTransfer> find(NodeIdentity member) {
         return Optional.ofNullable(transfers.get(member));
     }

@@ -25,4 +25,9 @@ public interface Copies {
     default List<KeyMutation> formerConsumers(NodeIdentity member) {
         return List.of();
     }
+
+    /** {@return whether heartbeats of both members have arrived, and the last one of {@code member} came first} */
+    default boolean fellSilentBefore(NodeIdentity member, NodeIdentity other) {
+        return false;
+    }
 }

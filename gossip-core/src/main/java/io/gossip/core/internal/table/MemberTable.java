@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * engine before it notifies anyone.
  *
  * <p>Conclusions are drawn from the state at the end of a step, so it does not matter whether a member, its successor or
- * the report of its crash became known first. The order counts only if a live member has no later generation than a dead one.
+ * the report of its crash became known first. The order counts only if a live member has no later generation than a dead one,
+ * or has been silent for longer.
  * A conclusion outlasts its evidence, because a process that has ended stays
  * ended when its successor stops too. It is withdrawn only if the member becomes live.
  *
@@ -363,13 +364,14 @@ public final class MemberTable {
     private void conclude(Member member, List<Member> liveWithId, List<Member> liveAtAddress) {
         NodeIdentity former = member.identity();
         for (Member other : liveAtAddress) {
-            if (hasTakenAddress(other.identity(), former)) {
+            if (hasTakenAddress(other.identity(), former) && !seemsEarlier(other, member)) {
                 member.wasFoundGone = true;
                 member.wasReplaced |= hasTakenNodeId(other.identity(), former) || isGeneratedId.test(former.nodeId());
             }
         }
         member.wasFoundGone |= reportersOf(member).anyMatch(Member::isLive)
-                || liveWithId.stream().anyMatch(other -> hasTakenNodeId(other.identity(), former));
+                || liveWithId.stream()
+                        .anyMatch(other -> hasTakenNodeId(other.identity(), former) && !seemsEarlier(other, member));
         member.seemsDisplaced = liveWithId.stream().anyMatch(other -> mayFollow(other, member))
                 || liveAtAddress.stream().anyMatch(other -> mayFollow(other, member))
                 || (member.isLiveOrJoining()
@@ -379,6 +381,14 @@ public final class MemberTable {
     /** Without a later generation, a member that was live here first is the predecessor. This node itself certainly runs. */
     private boolean mayFollow(Member live, Member member) {
         return live.arrival > member.arrival || live.equals(self);
+    }
+
+    /**
+     * {@return whether a live member was both seen first and heard last before another} Whatever its generation, it is then likely to
+     * be a predecessor whose end takes longer to detect than a partition from its successor.
+     */
+    private boolean seemsEarlier(Member live, Member member) {
+        return !mayFollow(live, member) && copies.fellSilentBefore(live.identity(), member.identity());
     }
 
     private static List<Member> live(List<Member> members) {
