@@ -12,6 +12,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
+import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
@@ -53,7 +54,7 @@ class StaleLivenessTest {
     /** The restarted member has the lower generation, and is declared dead in a partition before its predecessor is. */
     @Test
     void anUndetectedCrashDoesNotProveTheEndOfASuccessorWhoseClockWasSetBack() {
-        passes(RandomScenario.of(460_568_955_452_013L, true), Checker.CERTAIN_ENDS);
+        passes(Runner.run(RandomScenario.of(460_568_955_452_013L, true)), Checker.CERTAIN_ENDS);
     }
 
     @Test
