@@ -66,6 +66,9 @@ public final class MemberTable {
     /** The listed members whose former values are dropped when their refill ends. */
     private final Set<Member> refilling = new LinkedHashSet<>();
 
+    /** The members that are not live, beside a later generation that is live but has been silent for longer. */
+    private final Set<Member> undecided = new LinkedHashSet<>();
+
     private long arrivals;
 
     private int liveCount;
@@ -211,6 +214,21 @@ public final class MemberTable {
                 || !member.formerConsumers().isEmpty()) {
             refilling.add(member);
         }
+    }
+
+    /**
+     * Draws the conclusions that have waited for a heartbeat, which no event reports. Call it after each datagram and round.
+     *
+     * @return whether a member that was in doubt is no longer so
+     */
+    public boolean concludeAfterHeartbeats() {
+        int before = undecided.size();
+        if (before > 0) {
+            undecided.forEach(this::touch);
+            undecided.clear();
+            conclude();
+        }
+        return undecided.size() < before;
     }
 
     /** Drops the former values of the members whose refill has ended. Call it after each datagram and round, even one without events. */
@@ -364,14 +382,15 @@ public final class MemberTable {
     private void conclude(Member member, List<Member> liveWithId, List<Member> liveAtAddress) {
         NodeIdentity former = member.identity();
         for (Member other : liveAtAddress) {
-            if (hasTakenAddress(other.identity(), former) && !seemsEarlier(other, member)) {
+            if (hasTakenAddress(other.identity(), former) && follows(other, member)) {
                 member.wasFoundGone = true;
                 member.wasReplaced |= hasTakenNodeId(other.identity(), former) || isGeneratedId.test(former.nodeId());
             }
         }
-        member.wasFoundGone |= reportersOf(member).anyMatch(Member::isLive)
-                || liveWithId.stream()
-                        .anyMatch(other -> hasTakenNodeId(other.identity(), former) && !seemsEarlier(other, member));
+        for (Member other : liveWithId) {
+            member.wasFoundGone |= hasTakenNodeId(other.identity(), former) && follows(other, member);
+        }
+        member.wasFoundGone |= reportersOf(member).anyMatch(Member::isLive);
         member.seemsDisplaced = liveWithId.stream().anyMatch(other -> mayFollow(other, member))
                 || liveAtAddress.stream().anyMatch(other -> mayFollow(other, member))
                 || (member.isLiveOrJoining()
@@ -384,11 +403,15 @@ public final class MemberTable {
     }
 
     /**
-     * {@return whether a live member was both seen first and heard last before another} Whatever its generation, it is then likely to
-     * be a predecessor whose end takes longer to detect than a partition from its successor.
+     * {@return whether a live member with a later generation counts as the successor} One that was both seen first and heard last
+     * before the member may be a predecessor whose end is not detected yet, so the member stays {@link #undecided}.
      */
-    private boolean seemsEarlier(Member live, Member member) {
-        return !mayFollow(live, member) && copies.fellSilentBefore(live.identity(), member.identity());
+    private boolean follows(Member live, Member member) {
+        boolean seemsEarlier = !mayFollow(live, member) && copies.fellSilentBefore(live.identity(), member.identity());
+        if (seemsEarlier) {
+            undecided.add(member);
+        }
+        return !seemsEarlier;
     }
 
     private static List<Member> live(List<Member> members) {

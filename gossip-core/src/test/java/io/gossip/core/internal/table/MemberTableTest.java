@@ -11,6 +11,7 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyChange;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +137,37 @@ class MemberTableTest {
 
         assertThat(other.isLiveOrPaused()).isFalse();
         assertThat(other.pause()).isEqualTo(Pause.NONE);
+    }
+
+    @Test
+    void aLaterGenerationThatWasSeenFirstReplacesAMemberOnlyAfterAFurtherHeartbeat() {
+        AtomicBoolean isSilent = new AtomicBoolean(true);
+        Copies copies = new Copies() {
+            @Override
+            public Copy copy(NodeIdentity member) {
+                return Copy.WHOLE;
+            }
+
+            @Override
+            public boolean fellSilentBefore(NodeIdentity member, NodeIdentity second) {
+                return isSilent.get();
+            }
+        };
+        MemberTable members = new MemberTable(identity(5), id -> true, copies, 0);
+        for (NodeIdentity identity : List.of(new NodeIdentity("later", 2, OTHER.gossipAddress()), OTHER)) {
+            members.apply(List.of(new ClusterEvent.MemberJoined(identity), new ClusterEvent.MemberAlive(identity)), 0);
+        }
+        Member dead = members.apply(List.of(new ClusterEvent.MemberDead(OTHER)), 0)
+                .get(0)
+                .member();
+        assertThat(members.concludeAfterHeartbeats()).isFalse();
+        assertThat(dead.isProbablyGone()).isFalse();
+
+        isSilent.set(false);
+
+        assertThat(members.concludeAfterHeartbeats()).isTrue();
+        assertThat(dead.wasReplaced()).isTrue();
+        assertThat(members.concludeAfterHeartbeats()).isFalse();
     }
 
     @Test

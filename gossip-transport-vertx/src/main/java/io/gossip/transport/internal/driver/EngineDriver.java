@@ -278,7 +278,7 @@ public final class EngineDriver {
 
     void endRefills() {
         List<MemberEvent> events = members.endRefills();
-        if (!events.isEmpty()) {
+        if (members.concludeAfterHeartbeats() || !events.isEmpty()) {
             tableChanged(events);
         }
         listeners.refills.publish(NodeEvents.Signal.RAISED);
