@@ -49,6 +49,7 @@ public final class Workload {
     private final Map<String, Host> hosts = new HashMap<>();
     private double lastEvent;
     private int rounds;
+    private boolean isOver;
     private boolean isSettled;
 
     public Workload(Simulation simulation, History history, Findings findings) {
@@ -87,7 +88,7 @@ public final class Workload {
         boolean isRush = calm < RUSH_MILLIS;
         simulation.after(Duration.ofMillis(random.nextLong(1, isRush ? 80 : Math.max(300, (long) calm / 20))), () -> {
             sites.removeIf(site -> !site.isRunning());
-            if (round == rounds && !isSettled && !sites.isEmpty()) {
+            if (round == rounds && !isOver && !sites.isEmpty()) {
                 Site site = sites.get(random.nextInt(sites.size()));
                 site.run(
                         switch (random.nextInt(isRush ? 12 : 4)) {
@@ -102,7 +103,7 @@ public final class Workload {
 
     /** Ends the changes in a cluster that has settled, and judges every reader and every list of providers once more. */
     public void audit() {
-        rounds++;
+        isOver = true; // also for a later event, such as the end of a dead process's pause
         simulation.sleep(Duration.ofMillis(Checker.SETTLE_MILLIS));
         isSettled = true;
         sites.forEach(site -> site.run(site::look));
