@@ -47,7 +47,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
         return of(randomSeed, false);
     }
 
-    /** @param hasDefaults whether the members have a secret, and otherwise default settings. The seed's steps then differ too */
+    /** With {@code hasDefaults}, the members have a secret, and otherwise default settings. The seed's steps then differ too. */
     public static Scenario of(long randomSeed, boolean hasDefaults) {
         RandomScenario generator = randomSeed % 2 == 0
                 ? new OrdinaryScenario(randomSeed, hasDefaults)
