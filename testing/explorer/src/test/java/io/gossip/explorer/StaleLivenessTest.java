@@ -57,6 +57,12 @@ class StaleLivenessTest {
         passes(Runner.run(RandomScenario.of(460_568_955_452_013L, true)), Checker.CERTAIN_ENDS);
     }
 
+    /** A member of each side acknowledges the join, and neither counts more members than the newcomer has met. */
+    @Test
+    void aMemberThatStartsAsAPartitionHealsWaitsForBothSides() {
+        passes(Runner.run(RandomScenario.of(460_568_955_452_361L, true)), Checker.READ_YOUR_WRITES);
+    }
+
     @Test
     void aResumedMemberWithoutALifeLineSendsNoRequestsToALostWorker() {
         passes(
