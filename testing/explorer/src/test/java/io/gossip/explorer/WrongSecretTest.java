@@ -14,7 +14,6 @@ import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.StartHold;
-import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import java.io.IOException;
@@ -144,6 +143,43 @@ class WrongSecretTest {
             cluster.stop(wrong);
             cluster.shared.setClusterId("shop");
             cluster.awaitReady(List.of(cluster.startUnlisted("a")));
+        });
+    }
+
+    /** It has no seed node to ask, but the other members keep contacting it. */
+    @ParameterizedTest
+    @CsvSource({"a, b, shop", "a, a, other", "'', a, shop"})
+    void theOnlySeedNodeIsHeldIfAnUpdateBeginsWithIt(String oldSecrets, String secrets, String clusterId) {
+        run(cluster -> {
+            cluster.shared.setClusterId("shop");
+            Member seed = cluster.formAroundOneSeed(oldSecrets);
+            cluster.stop(seed);
+            Member wrong = seed.host().start(cluster.options(secrets).setClusterId(clusterId));
+
+            cluster.assertHeldAfter(130, List.of(wrong));
+
+            cluster.stop(wrong);
+            cluster.assertReadyWithData(seed.host().start(cluster.options(oldSecrets)));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOnlySeedNodeHasTheSessionsWhenItsRestartCompletesBesideAMemberWithAWrongSecret(boolean crashes) {
+        run(cluster -> {
+            Member seed = cluster.formAroundOneSeed("a");
+            cluster.startUnlisted("b");
+            if (crashes) {
+                seed.kill();
+            } else {
+                cluster.stop(seed);
+            }
+            cluster.simulation.sleep(ofSeconds(90));
+            Member restarted = seed.host().start(cluster.options("a"));
+
+            assertThat(cluster.simulation.runUntil(restarted.ready()::succeeded, ofSeconds(20)))
+                    .isTrue();
+            assertThat(cluster.sessions(restarted)).isEqualTo(1);
         });
     }
 
@@ -372,7 +408,18 @@ class WrongSecretTest {
 
         /** Starts three members, and gives them a session and a counter. */
         List<Member> form(String secrets) {
-            List<Member> members = startAll(secrets, secrets, secrets);
+            return fill(startAll(secrets, secrets, secrets));
+        }
+
+        /** Does the same with one literal seed address; {@return the member at that address} */
+        Member formAroundOneSeed(String secrets) {
+            Host host = newHost();
+            shared.setSeedNodes(List.of(host.gossipAddress()));
+            return fill(List.of(host.start(options(secrets)), startUnlisted(secrets), startUnlisted(secrets)))
+                    .get(0);
+        }
+
+        private List<Member> fill(List<Member> members) {
             awaitReady(members);
             simulation.await(members.get(0)
                     .call(vertx ->
@@ -401,10 +448,13 @@ class WrongSecretTest {
 
         void assertReadyWithData(Member member) {
             awaitReady(List.of(member));
-            Future<Integer> sessions = member.call(
-                    vertx -> vertx.sharedData().getAsyncMap(SESSIONS).compose(AsyncMap::size));
-            assertThat(simulation.await(sessions)).isEqualTo(1);
+            assertThat(sessions(member)).isEqualTo(1);
             assertThat(increment(member)).isEqualTo(2);
+        }
+
+        int sessions(Member member) {
+            return simulation.await(member.call(
+                    vertx -> vertx.sharedData().getAsyncMap(SESSIONS).compose(AsyncMap::size)));
         }
 
         private long increment(Member member) {

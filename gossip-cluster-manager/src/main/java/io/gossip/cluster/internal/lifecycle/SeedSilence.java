@@ -18,7 +18,7 @@ import java.util.List;
  * @param failedLookups the seed names, and the seed source, whose lookups get no answer
  * @param emptyLookups those that have answered without an address, if that leaves this member without any seed node
  * @param isKnownOnlyAsSeed whether only their own seeds can lead others to this member: it has neither a predecessor at its address nor stored peers
- * @param otherSecret the silent seed nodes that send datagrams under another secret
+ * @param otherSecret the silent seed nodes that send datagrams under another secret; at the only seed node, any such senders
  * @param isClusterIdRejected whether a silent seed node has rejected this member's cluster id
  */
 record SeedSilence(
@@ -68,7 +68,7 @@ record SeedSilence(
     /** {@return the evidence as clauses; empty if there is none} */
     String observation() {
         List<String> clauses = new ArrayList<>();
-        add(clauses, "the seed nodes ", otherSecret, " use another secret or cluster id, or only one side encrypts");
+        add(clauses, "the nodes ", otherSecret, " use another secret or cluster id, or only one side encrypts");
         add(clauses, "the seed nodes ", unexplained(), " do not respond");
         add(clauses, "the keys of the seed nodes ", pending, " have not arrived");
         add(clauses, "the lookups of ", failedLookups, " fail");

@@ -89,13 +89,14 @@ final class SeedWatch {
                 }));
     }
 
-    /** {@return whether one of these members has a seed address, has taken over its port, or may be behind a forwarded one} */
+    /** {@return whether one of these members has a seed address, has taken over its port, or may be behind a forwarded one} At the only seed node, any does. */
     boolean isAnySeed(ClusterAccess access, Stream<NodeIdentity> members) {
         List<GossipAddress> seeds = access.seedAddresses();
         List<NodeIdentity> live = seeds.stream().flatMap(presence::liveAt).toList();
         boolean isForwarded = !presence.unanswered(seeds).containsAll(presence.silent(seeds));
+        boolean isOnlySeed = NodeInternals.of(node).isOnlySeed();
         return members.anyMatch(
-                member -> isForwarded || seeds.contains(member.gossipAddress()) || live.contains(member));
+                member -> isOnlySeed || isForwarded || seeds.contains(member.gossipAddress()) || live.contains(member));
     }
 
     /**

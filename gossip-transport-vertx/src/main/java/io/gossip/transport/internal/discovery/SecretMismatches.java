@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * Records which seed addresses send datagrams under another secret, and decides how to let them notice the mismatch too. Gossip
  * rounds do not suffice for that: a member with enough live peers may never contact a silent seed node.
  *
- * <p>Anybody can forge such a datagram. So only current seed addresses get an entry or a response, and both reactions have a rate
- * limit. It is pure, and not thread-safe.
+ * <p>Anybody can forge such a datagram. So only current seed addresses get a response, and both reactions have a rate limit. Other
+ * senders are recorded only by the cluster's only seed node, which has no other evidence. It is pure, and not thread-safe.
  */
 public final class SecretMismatches {
     private static final long CONTACT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -21,6 +21,8 @@ public final class SecretMismatches {
 
     /** Outlasts ten lost contacts. */
     private static final long MEMORY_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private static final int MAX_SENDERS = 8;
 
     /** What the node does about a datagram. */
     public enum Reaction {
@@ -33,19 +35,31 @@ public final class SecretMismatches {
 
     private final Map<GossipAddress, Long> recordedNanos = new HashMap<>();
     private Set<GossipAddress> seeds = Set.of();
+    private boolean isOnlySeed;
     private long nextLookupNanos;
 
     public SecretMismatches(long nowNanos) {
         nextLookupNanos = nowNanos;
     }
 
-    public void setSeeds(Set<GossipAddress> addresses) {
+    /** Sets the seed addresses, and whether this node {@code isOnlySeed} of its cluster. */
+    public void setSeeds(Set<GossipAddress> addresses, boolean isOnlySeed) {
         seeds = addresses;
-        recordedNanos.keySet().retainAll(addresses);
+        this.isOnlySeed = isOnlySeed;
+        if (!isOnlySeed) {
+            recordedNanos.keySet().retainAll(addresses);
+        }
     }
 
     /** Notes a datagram under another secret, or one that only its sender or only this node would encrypt. */
     public Reaction received(GossipAddress source, long nowNanos) {
+        if (isOnlySeed) {
+            recordedNanos.values().removeIf(recorded -> nowNanos - recorded >= MEMORY_NANOS);
+            if (recordedNanos.size() < MAX_SENDERS || recordedNanos.containsKey(source)) {
+                recordedNanos.put(source, nowNanos);
+            }
+            return Reaction.NONE;
+        }
         if (seeds.contains(source)) {
             if (isRecorded(source, CONTACT_PAUSE_NANOS, nowNanos)) {
                 return Reaction.NONE;
@@ -60,7 +74,7 @@ public final class SecretMismatches {
         return Reaction.LOOK_UP;
     }
 
-    /** {@return the seed addresses that have sent such a datagram in about the last minute, in address order} */
+    /** {@return the recorded addresses that have sent such a datagram in about the last minute, in address order} */
     public List<GossipAddress> recent(long nowNanos) {
         return recordedNanos.keySet().stream()
                 .filter(seed -> isRecorded(seed, MEMORY_NANOS, nowNanos))

@@ -6,6 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.address.AddressSelectionRules;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.discovery.SecretMismatches;
 import java.lang.System.Logger;
@@ -56,7 +57,7 @@ public final class NodeSeeds {
     }
 
     private void resolved(Set<GossipAddress> addresses) {
-        mismatches.setSeeds(addresses);
+        mismatches.setSeeds(addresses, isOnlySeed());
         driver.handle(new Input.SeedNodesResolved(addresses));
     }
 
@@ -116,6 +117,17 @@ public final class NodeSeeds {
     /** {@return the lookups of the seed names and of the seed source} */
     public PeriodicSeedRefresher refresher() {
         return refresher;
+    }
+
+    /**
+     * {@return whether the seeds list only this node, on a network} It then cannot ask anybody for its cluster, and must be found.
+     * A name that resolves only to this node does not count: its address may have belonged to another cluster, as in a pod network.
+     */
+    public boolean isOnlySeed() {
+        return !options.get().hasSeeds()
+                && !options.get().getSeedNodes().isEmpty()
+                && !AddressSelectionRules.ip(driver.engine().config().self().gossipAddress())
+                        .isLoopbackAddress();
     }
 
     public boolean hasLookedUp() {

@@ -192,11 +192,16 @@ public final class NodeInternals {
     }
 
     /**
-     * Returns the seed addresses from which a cluster manager has recently received datagrams under another secret. These may be
-     * forged. Call it on the node's context.
+     * Returns the seed addresses from which a cluster manager has recently received datagrams under another secret, or any such
+     * addresses if it {@link #isOnlySeed}. These may be forged. Call it on the node's context.
      */
     public List<GossipAddress> seedsWithOtherSecret() {
         return seeds().withOtherSecret();
+    }
+
+    /** Returns whether the seeds list only this node, on a network. Call it on the node's context. */
+    public boolean isOnlySeed() {
+        return seeds().isOnlySeed();
     }
 
     /** Returns whether the first lookup of the seeds has ended, successfully or not. */

@@ -18,7 +18,7 @@ class SecretMismatchesTest {
 
     @BeforeEach
     void listTheSeed() {
-        mismatches.setSeeds(Set.of(SEED));
+        mismatches.setSeeds(Set.of(SEED), false);
     }
 
     @Test
@@ -38,6 +38,20 @@ class SecretMismatchesTest {
     }
 
     @Test
+    void theOnlySeedNodeRecordsAFewSendersWithoutResponding() {
+        mismatches.setSeeds(Set.of(SEED), true);
+        GossipAddress late = GossipAddress.parse("192.0.2.3:7280");
+
+        assertThat(IntStream.rangeClosed(1, 20)
+                        .mapToObj(i -> mismatches.received(GossipAddress.parse("192.0.2.2:" + i), 0)))
+                .containsOnly(Reaction.NONE);
+        assertThat(mismatches.recent(0)).hasSize(8);
+
+        mismatches.received(late, SECONDS.toNanos(60));
+        assertThat(mismatches.recent(SECONDS.toNanos(60))).containsExactly(late);
+    }
+
+    @Test
     void aMismatchIsForgottenAfterAMinute() {
         mismatches.received(SEED, 0);
 
@@ -48,7 +62,7 @@ class SecretMismatchesTest {
     @Test
     void aMismatchIsForgottenWithItsSeedAddress() {
         mismatches.received(SEED, 0);
-        mismatches.setSeeds(Set.of());
+        mismatches.setSeeds(Set.of(), false);
 
         assertThat(mismatches.recent(0)).isEmpty();
     }
