@@ -67,6 +67,9 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
      */
     private static final long NEW_MEMBER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** A member that runs and can be reached shows what it runs within this time after it was listed. */
+    private static final long INTRODUCTION_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /** Spares the many connections of a joining member a check of the other end. */
     private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -322,6 +325,18 @@ public final class EventBusMemberAndConsumerRegistry implements Recipients {
                 .unheard(
                         others().map(member -> member.announced(ACKNOWLEDGEMENT).by(member.identity()))
                                 .toList());
+    }
+
+    /**
+     * {@return whether a member that has just been listed may be about to appear on the bus} While a partition heals, the
+     * acknowledgements do not show that: their writers see different members, and the counts can match by chance.
+     */
+    public boolean hasIntroductions() {
+        long nowNanos = nanoClock.getAsLong();
+        return members.others(true)
+                .filter(member -> nowNanos - member.listedAtNanos() < INTRODUCTION_NANOS)
+                .filter(member -> member.isLiveOrJoining() && !member.isProbablyGone())
+                .anyMatch(member -> !member.isLive() || !member.hasCapabilities());
     }
 
     private int largestReported(ToIntFunction<JoinAcknowledgement> count, int own) {

@@ -83,7 +83,7 @@ record SeedSilence(
     String advice() {
         List<String> sentences = new ArrayList<>();
         if (hasOtherSecret()) {
-            sentences.add("Correct the secret-file or the cluster-id, or undo the update."
+            sentences.add("Correct the secret-file or the cluster-id on the side that is wrong, or undo the update."
                     + " While the others have no secret, set plain=send");
         }
         if (isClusterIdRejected) {

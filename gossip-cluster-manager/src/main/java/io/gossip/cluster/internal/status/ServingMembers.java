@@ -26,9 +26,6 @@ public record ServingMembers(List<Peer> others) {
     /** The time for which the majority takes a silent member for cut off rather than lost. */
     private static final long RECENT_MILLIS = 60_000;
 
-    /** A member that runs and can be reached becomes live within this time after it was listed. */
-    private static final long INTRODUCTION_MILLIS = 500;
-
     private static final Member.Key<Boolean> READY = readyKey(EventBusReservedKeys.NODE);
     private static final Member.Key<Boolean> LITE_READY = readyKey(EventBusReservedKeys.LITE_NODE);
 
@@ -155,17 +152,13 @@ public record ServingMembers(List<Peer> others) {
      * {@return the members that this one does not see on the bus, although a witness may} A witness vouches for those that it names. If
      * it counts more members than this one can identify as ready, it vouches for all that could be the missing ones. So a joining member
      * never makes up for a serving one.
-     *
-     * <p>While a partition heals, the witnesses see different members, and their numbers can match by chance. A member that has just been
-     * listed therefore counts without a witness.
      */
     public List<NodeIdentity> unheard(List<Witness> witnesses) {
         boolean isAnyMissing = witnesses.stream().anyMatch(witness -> identified(witness) < witness.unnamed);
         return identities(others.stream()
                 .filter(peer -> !peer.isPresent() && peer.contact != Contact.GONE)
-                .filter(peer -> isAnyMissing
-                        || (peer.contact == Contact.UNHEARD && peer.contactMillis < INTRODUCTION_MILLIS)
-                        || witnesses.stream().anyMatch(witness -> witness.names.test(peer.identity))));
+                .filter(peer ->
+                        isAnyMissing || witnesses.stream().anyMatch(witness -> witness.names.test(peer.identity))));
     }
 
     private long identified(Witness witness) {

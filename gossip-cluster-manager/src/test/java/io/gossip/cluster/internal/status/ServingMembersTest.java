@@ -74,23 +74,21 @@ class ServingMembersTest {
     /** The witness is a. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # the others                                   | it names | and counts | with lite | unheard
-            ready live, ready live                         | -        | 2          | false     | -
-            ready live, ready unheard 1                    | -        | 1          | false     | -
-            ready live, ready unheard 0                    | -        | 1          | false     | b
-            ready live, ready silent 0                     | -        | 1          | false     | -
-            ready live, ready unheard 100                  | -        | 2          | false     | b
-            ready live, ready unheard 1, joining live      | -        | 2          | false     | b
-            ready live, ready unheard 1, joining live      | c        | 2          | false     | b
-            ready live, ready unheard 1, ready live        | c        | 2          | false     | b
-            ready live, ready unheard 1, joining live      | c        | 1          | false     | -
-            ready live, unknown live, joining live         | -        | 2          | false     | b
-            ready live, ready silent, joining live         | -        | 2          | false     | b
-            ready live, ready gone, joining live           | -        | 2          | false     | -
-            ready live, joining unheard 1, ready unheard 1 | b        | 1          | false     | b
-            joining live, ready unheard 1                  | -        | 1          | false     | -
-            ready live, ready unheard 1, ready live 0 lite | -        | 2          | false     | b
-            ready live, ready unheard 1, ready live 0 lite | -        | 2          | true      | -
+            # the others                                  | it names | and counts | with lite | unheard
+            ready live, ready live                        | -        | 2          | false     | -
+            ready live, ready unheard                     | -        | 1          | false     | -
+            ready live, ready unheard 100                 | -        | 2          | false     | b
+            ready live, ready unheard, joining live       | -        | 2          | false     | b
+            ready live, ready unheard, joining live       | c        | 2          | false     | b
+            ready live, ready unheard, ready live         | c        | 2          | false     | b
+            ready live, ready unheard, joining live       | c        | 1          | false     | -
+            ready live, unknown live, joining live        | -        | 2          | false     | b
+            ready live, ready silent, joining live        | -        | 2          | false     | b
+            ready live, ready gone, joining live          | -        | 2          | false     | -
+            ready live, joining unheard, ready unheard    | b        | 1          | false     | b
+            joining live, ready unheard                   | -        | 1          | false     | -
+            ready live, ready unheard, ready live 0 lite  | -        | 2          | false     | b
+            ready live, ready unheard, ready live 0 lite  | -        | 2          | true      | -
             """)
     void membersThatOnlyAWitnessSees(String others, String named, int unnamed, boolean seesLite, String unheard) {
         Witness witness = new Witness(identity(0), member -> named.contains(member.nodeId()), unnamed, seesLite);

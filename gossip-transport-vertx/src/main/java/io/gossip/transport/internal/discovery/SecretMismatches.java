@@ -35,31 +35,19 @@ public final class SecretMismatches {
 
     private final Map<GossipAddress, Long> recordedNanos = new HashMap<>();
     private Set<GossipAddress> seeds = Set.of();
-    private boolean isOnlySeed;
     private long nextLookupNanos;
 
     public SecretMismatches(long nowNanos) {
         nextLookupNanos = nowNanos;
     }
 
-    /** Sets the seed addresses, and whether this node {@code isOnlySeed} of its cluster. */
-    public void setSeeds(Set<GossipAddress> addresses, boolean isOnlySeed) {
+    public void setSeeds(Set<GossipAddress> addresses) {
         seeds = addresses;
-        this.isOnlySeed = isOnlySeed;
-        if (!isOnlySeed) {
-            recordedNanos.keySet().retainAll(addresses);
-        }
+        recordedNanos.keySet().retainAll(addresses);
     }
 
     /** Notes a datagram under another secret, or one that only its sender or only this node would encrypt. */
     public Reaction received(GossipAddress source, long nowNanos) {
-        if (isOnlySeed) {
-            recordedNanos.values().removeIf(recorded -> nowNanos - recorded >= MEMORY_NANOS);
-            if (recordedNanos.size() < MAX_SENDERS || recordedNanos.containsKey(source)) {
-                recordedNanos.put(source, nowNanos);
-            }
-            return Reaction.NONE;
-        }
         if (seeds.contains(source)) {
             if (isRecorded(source, CONTACT_PAUSE_NANOS, nowNanos)) {
                 return Reaction.NONE;
@@ -72,6 +60,14 @@ public final class SecretMismatches {
         }
         nextLookupNanos = nowNanos + LOOKUP_PAUSE_NANOS;
         return Reaction.LOOK_UP;
+    }
+
+    /** Notes such a datagram at the cluster's only seed node, which does nothing about it. */
+    public void receivedAtOnlySeed(GossipAddress source, long nowNanos) {
+        recordedNanos.values().removeIf(recorded -> nowNanos - recorded >= MEMORY_NANOS);
+        if (recordedNanos.size() < MAX_SENDERS || recordedNanos.containsKey(source)) {
+            recordedNanos.put(source, nowNanos);
+        }
     }
 
     /** {@return the recorded addresses that have sent such a datagram in about the last minute, in address order} */

@@ -6,6 +6,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.address.AddressSelectionRules;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.discovery.SecretMismatches;
@@ -57,7 +58,7 @@ public final class NodeSeeds {
     }
 
     private void resolved(Set<GossipAddress> addresses) {
-        mismatches.setSeeds(addresses, isOnlySeed());
+        mismatches.setSeeds(addresses);
         driver.handle(new Input.SeedNodesResolved(addresses));
     }
 
@@ -79,6 +80,10 @@ public final class NodeSeeds {
 
     void secretMismatched(GossipAddress source) {
         if (!driver.isRunning() || neighbours.contains(source)) {
+            return;
+        }
+        if (isOnlySeed()) {
+            mismatches.receivedAtOnlySeed(source, driver.nanoTime());
             return;
         }
         switch (mismatches.received(source, driver.nanoTime())) {
@@ -125,9 +130,10 @@ public final class NodeSeeds {
      */
     public boolean isOnlySeed() {
         return !options.get().hasSeeds()
-                && !options.get().getSeedNodes().isEmpty()
-                && !AddressSelectionRules.ip(driver.engine().config().self().gossipAddress())
-                        .isLoopbackAddress();
+                && options.get().getSeedNodes().stream()
+                        .flatMap(seed -> HostPort.parse("seedNodes", seed).literal().stream())
+                        .map(AddressSelectionRules::ip)
+                        .anyMatch(ip -> !ip.isLoopbackAddress());
     }
 
     public boolean hasLookedUp() {

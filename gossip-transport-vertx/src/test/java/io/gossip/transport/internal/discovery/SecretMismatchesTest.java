@@ -18,7 +18,7 @@ class SecretMismatchesTest {
 
     @BeforeEach
     void listTheSeed() {
-        mismatches.setSeeds(Set.of(SEED), false);
+        mismatches.setSeeds(Set.of(SEED));
     }
 
     @Test
@@ -38,16 +38,14 @@ class SecretMismatchesTest {
     }
 
     @Test
-    void theOnlySeedNodeRecordsAFewSendersWithoutResponding() {
-        mismatches.setSeeds(Set.of(SEED), true);
+    void theOnlySeedNodeRecordsEightSendersAtATime() {
         GossipAddress late = GossipAddress.parse("192.0.2.3:7280");
 
-        assertThat(IntStream.rangeClosed(1, 20)
-                        .mapToObj(i -> mismatches.received(GossipAddress.parse("192.0.2.2:" + i), 0)))
-                .containsOnly(Reaction.NONE);
+        IntStream.rangeClosed(1, 20)
+                .forEach(i -> mismatches.receivedAtOnlySeed(GossipAddress.parse("192.0.2.2:" + i), 0));
         assertThat(mismatches.recent(0)).hasSize(8);
 
-        mismatches.received(late, SECONDS.toNanos(60));
+        mismatches.receivedAtOnlySeed(late, SECONDS.toNanos(60));
         assertThat(mismatches.recent(SECONDS.toNanos(60))).containsExactly(late);
     }
 
@@ -62,7 +60,7 @@ class SecretMismatchesTest {
     @Test
     void aMismatchIsForgottenWithItsSeedAddress() {
         mismatches.received(SEED, 0);
-        mismatches.setSeeds(Set.of(), false);
+        mismatches.setSeeds(Set.of());
 
         assertThat(mismatches.recent(0)).isEmpty();
     }
