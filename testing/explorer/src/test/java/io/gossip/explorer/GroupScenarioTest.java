@@ -163,13 +163,16 @@ class GroupScenarioTest {
     }
 
     @Test
-    void membersThatStartOneAfterTheOtherAreReadyWithinASecond() {
+    void membersThatStartOneByOneAfterTheOnlySeedNodeAreReadyWithinASecond() {
         Scenario scenario = Scenario.of(1, 3, Seeds.FIRST);
         for (int member = 1; member <= 4; member++) {
             scenario = scenario.start(member).awaitReady(member).sleep(5_000);
         }
 
-        assertThat(startMillis(passes(scenario, Checker.AVAILABILITY))).allMatch(millis -> millis < 1_000);
+        List<Double> starts = startMillis(passes(scenario, Checker.AVAILABILITY));
+
+        assertThat(starts.get(0)).as("the seed node waits to be found").isBetween(3_000.0, 3_100.0);
+        assertThat(starts.subList(1, 4)).allMatch(millis -> millis < 1_000);
     }
 
     @Test

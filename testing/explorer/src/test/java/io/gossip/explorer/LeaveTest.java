@@ -217,7 +217,8 @@ class LeaveTest {
             simulation.sleep(ofSeconds(10));
             simulation.await(seed.stop());
             simulation.await(logIn(other, "bob"));
-            Member restarted = seedHost.start(options);
+            // Without seeds of its own, it does not wait to be found.
+            Member restarted = seedHost.start(new GossipNodeOptions().setListenAddress(seedHost.gossipAddress()));
             simulation.await(restarted.ready());
             simulation.await(logIn(restarted));
             assertThat(simulation.await(sessions(restarted))).isOne();

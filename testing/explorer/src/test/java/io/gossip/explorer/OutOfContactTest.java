@@ -112,7 +112,7 @@ class OutOfContactTest {
         });
     }
 
-    /** A known limit: the only seed node cannot tell a restart from a first start. */
+    /** A known limit: a seed node without seeds of its own does not wait to be found. */
     @Test
     void aClearAtASeedNodeThatHasNotBeenFoundYetLeavesTheEntriesOfOthers() {
         Simulation.run(1, simulation -> {
@@ -120,7 +120,9 @@ class OutOfContactTest {
             Member former = cluster(simulation, 2, options).get(0);
             former.stop();
             simulation.sleep(ofMillis(5_500));
-            Member seed = former.host().start(options);
+            Member seed = former.host()
+                    .start(new GossipNodeOptions()
+                            .setListenAddress(former.host().gossipAddress()));
             simulation.await(seed.ready());
             assertThat(seed.manager().getNodes()).hasSize(1);
 

@@ -373,7 +373,7 @@ class StartHoldTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"name, 3", "refusing, 3", "self, 0", "oneOff, 33", "unknown, 33"})
+    @CsvSource({"name, 3", "refusing, 3", "self, 3", "oneOff, 33", "unknown, 33"})
     void seedsThatLookLikeAFirstStartDelayTheFirstMemberByALimitedTime(String seeds, double seconds) {
         run(cluster -> {
             cluster.seeds(seeds);
