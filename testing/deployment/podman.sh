@@ -45,7 +45,7 @@ set_up_podman() {
   export CONTAINERS_CONF=$WORK/containers.conf CONTAINERS_STORAGE_CONF=$WORK/storage.conf TMPDIR=$WORK/tmp
   export DISABLE_HC_SYSTEMD=true # The tests run the health checks.
   mkdir "$TMPDIR"
-  for path in /run /dev/shm /var/lib /var/tmp /var/cache; do mount -t tmpfs tmpfs "$path"; done
+  for path in /run /dev/shm /var/lib /var/cache; do mount -t tmpfs tmpfs "$path"; done
   # podman would replace a name server on 127.0.0.0/8 with public ones.
   ip address add 10.89.0.53/32 dev lo
   echo 'nameserver 10.89.0.53' >"$WORK/resolv.conf"
