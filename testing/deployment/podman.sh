@@ -85,7 +85,9 @@ import_base_images() {
   cp -rLT "$(home_of mvn)" "$stage/maven"
   echo '<settings><offline>true</offline></settings>' >"$stage/root/.m2/settings.xml"
   tar -C "$stage" -rf "$WORK/base.tar" ./jdk ./maven ./root/.m2
-  podman import -q -c 'ENV JAVA_HOME=/jdk' -c 'ENV PATH=/jdk/bin:/maven/bin:/usr/bin' "$WORK/base.tar" localhost/maven >/dev/null
+  # Maven's lock files cannot be created in a read-only repository.
+  podman import -q -c 'ENV JAVA_HOME=/jdk' -c 'ENV PATH=/jdk/bin:/maven/bin:/usr/bin' \
+    -c 'ENV MAVEN_OPTS=-Daether.syncContext.named.factory=rwlock-local' "$WORK/base.tar" localhost/maven >/dev/null
   rm -r "$stage" "$WORK/base.tar"
 }
 
