@@ -18,6 +18,9 @@ final class JoinExemptions {
     /** The time limit of a DNS lookup, beyond which the name counts as unavailable. */
     private static final long LOOKUP_MILLIS = 5_000;
 
+    /** A member that is alone looks up its seeds at least every 8 s, and contacts them in its next gossip round. */
+    private static final long NEXT_LOOKUP_MILLIS = 9_000;
+
     /** The time that members get to exchange their data when they have met. */
     private static final long MEETING_MILLIS = 5_000;
 
@@ -114,7 +117,7 @@ final class JoinExemptions {
             return false;
         }
         if (history.plainSeed == null && history.seedAddresses.isEmpty()) {
-            return faults.hasLookupFault(from, to);
+            return faults.hasLookupFault(from - NEXT_LOOKUP_MILLIS, to);
         }
         return Stream.concat(
                         Stream.ofNullable(history.plainSeed),
