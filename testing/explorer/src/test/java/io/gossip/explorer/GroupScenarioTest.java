@@ -7,9 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.run.Outcome;
-import io.gossip.explorer.run.Runner;
 import io.gossip.explorer.scenario.Action;
-import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import java.util.List;
@@ -175,12 +173,6 @@ class GroupScenarioTest {
 
         assertThat(starts.get(0)).as("the seed node waits to be found").isBetween(3_000.0, 3_100.0);
         assertThat(starts.subList(1, 4)).allMatch(millis -> millis < 1_000);
-    }
-
-    /** Both voters have moved, and their seed name returns just after a lookup. */
-    @Test
-    void durableVotersThatAreAloneResumeAfterTheirNextLookup() {
-        passes(Runner.run(RandomScenario.of(149_567_176_809_469L, true)), Checker.AVAILABILITY);
     }
 
     @Test

@@ -30,6 +30,8 @@ record Majorities(History history, Faults faults, List<Join> strandedJoins) {
 
     private static final Set<Action> BREAK_CONNECTIONS = EnumSet.of(Action.BLOCK_PEER_PORT, Action.DROP_CONNECTION);
 
+    private static final Set<Action> BLOCKS = EnumSet.of(Action.BLOCK_PEER_PORT, Action.CUT);
+
     private record Silence(double from, double to, double repaired) {}
 
     /** The data members that a member certainly reaches, including itself, and those that it may miss. */
@@ -73,7 +75,23 @@ record Majorities(History history, Faults faults, List<Join> strandedJoins) {
     /** {@return whether a member may have reached no more than half of the data members at some time in an interval} */
     boolean lacksMajority(Life life, double from, double to) {
         Count count = count(life, from, to, from);
-        return count.reached() <= count.missing() || inheritsMinority(life, from, to);
+        return count.reached() <= count.missing() || inheritsMinority(life, from, to) || mayStandAside(life, from, to);
+    }
+
+    /**
+     * {@return whether a one-way cut or a blocked port still keeps a member from another, and it has reached nobody at some time since that began}
+     * It may have given up its vote to the other one, which has then written alone.
+     */
+    private boolean mayStandAside(Life life, double from, double to) {
+        return history.dataLives().stream()
+                .filter(other -> !other.equals(life) && other.serves(from, to))
+                .flatMap(other -> faults.on(life, other).stream())
+                .filter(block -> BLOCKS.contains(block.step().action()) && block.overlaps(from, to))
+                .anyMatch(block -> history.disturbances.stream()
+                        .mapToDouble(Disturbance::from)
+                        .filter(at -> at >= Math.max(block.from(), life.started) && at <= from)
+                        .mapToObj(at -> count(life, at, at, at))
+                        .anyMatch(count -> count.reached() == 1 && count.missing() > 1));
     }
 
     /** {@return whether that may fail its readiness at a time} One of a pair stays ready while the other is silent, but not if only their peer port fails. */

@@ -210,12 +210,21 @@ final class ProgressExemptions {
     /** A sender may not know yet that a consumer has crashed, or has left behind a broken link to it or to the member that tells it of the consumer. */
     private boolean isOutOfReach(Life sender, Life owner, double from, double to) {
         return faults.isBroken(sender, owner, from, to, fault -> true)
+                || (owner.hasCrashed() && hasMissedEnd(sender, owner, from))
                 || (owner.ended <= to
                         && owner.ended >= from - SETTLE_MILLIS
                         && (owner.hasCrashed()
                                 || !faults.areConnected(sender, owner, owner.leaving, from)
                                 || (sender.meeting(owner) > owner.ended
                                         && faults.isTouched(owner, owner.leaving, owner.ended))));
+    }
+
+    /** A member whose gossip port was blocked at a crash begins to detect it only when the port opens. */
+    private boolean hasMissedEnd(Life sender, Life owner, double time) {
+        return faults.on(sender, owner).stream()
+                .filter(fault -> fault.step().action() == Action.BLOCK_GOSSIP && fault.hits(sender))
+                .anyMatch(fault ->
+                        fault.overlaps(owner.ended, owner.ended) && fault.overlaps(time - SETTLE_MILLIS, time));
     }
 
     /** A member that resumes cannot tell a lost machine from an outage of its own network until it hears from another member. */
