@@ -7,6 +7,7 @@ import io.gossip.cluster.internal.maps.store.VersionedMapEntry;
 import io.gossip.common.internal.serialization.AbstractSerializingMap;
 import io.gossip.common.internal.serialization.MapValueFormat;
 import io.gossip.common.internal.serialization.UnreadableSessions;
+import io.gossip.transport.internal.vertx.Loops;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -59,16 +60,18 @@ public final class EventuallyConsistentMap<K, V> extends AbstractSerializingMap<
 
     /** The timeout of one removal describes only that key, so it becomes the cause of a failure that describes them all. */
     static Future<Void> removeAll(Iterator<String> keys, Function<String, Future<?>> remove) {
-        if (!keys.hasNext()) {
-            return Future.succeededFuture();
-        }
+        return Loops.repeat(turn -> removeBatch(keys, remove));
+    }
+
+    /** {@return whether keys remain} */
+    private static Future<Boolean> removeBatch(Iterator<String> keys, Function<String, Future<?>> remove) {
         List<Future<?>> batch = new ArrayList<>();
         while (keys.hasNext() && batch.size() < REMOVALS_PER_BATCH) {
             batch.add(remove.apply(keys.next()));
         }
         return Future.all(batch)
                 .compose(
-                        removed -> removeAll(keys, remove),
+                        removed -> Future.succeededFuture(keys.hasNext()),
                         failure -> Future.failedFuture(
                                 failure instanceof TimeoutException
                                         ? new TimeoutException("Cannot clear the map: a removal timed out, so only"

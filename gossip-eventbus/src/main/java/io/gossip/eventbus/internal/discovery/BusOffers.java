@@ -11,6 +11,7 @@ import io.gossip.eventbus.internal.index.StatesKey;
 import io.gossip.eventbus.internal.vertx.LastingContext;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.vertx.Loops;
 import io.gossip.transport.store.NotStoredException;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -201,16 +202,14 @@ final class BusOffers {
 
     /** It begins with a delay, because a sender's thread that has just chosen the consumer may not have passed its message on yet. */
     private Future<Void> awaitBacklog(BusConsumer consumer, long endNanos) {
-        return loop.delay(POLL_MILLIS)
+        return Loops.repeat(turn -> loop.delay(POLL_MILLIS)
                 .compose(due -> loop.call(consumer::hasBacklog))
-                .compose(hasBacklog -> hasBacklog && millisUntil(endNanos) > 0
-                        ? awaitBacklog(consumer, endNanos)
-                        : Future.succeededFuture());
+                .map(hasBacklog -> hasBacklog && millisUntil(endNanos) > 0));
     }
 
     private Future<Void> await(BooleanSupplier condition, long leftMillis) {
-        return leftMillis <= 0 || condition.getAsBoolean()
-                ? Future.succeededFuture()
-                : loop.delay(POLL_MILLIS).compose(due -> await(condition, leftMillis - POLL_MILLIS));
+        return Loops.repeat(turn -> turn * POLL_MILLIS >= leftMillis || condition.getAsBoolean()
+                ? Future.succeededFuture(false)
+                : loop.delay(POLL_MILLIS).map(true));
     }
 }

@@ -8,6 +8,7 @@ import io.gossip.eventbus.internal.index.OfferStatus;
 import io.gossip.eventbus.internal.vertx.LastingContext;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.vertx.Loops;
 import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -157,12 +158,14 @@ public final class Drains {
     }
 
     private Future<Void> awaitChecks(Command command, long leftMillis) {
-        boolean isDone = leftMillis <= 0
-                || command.isReversed
-                || covered(command).stream().allMatch(claim -> !claim.isActive() || claim.isHealthy());
-        return isDone
-                ? Future.succeededFuture()
-                : loop.delay(POLL_MILLIS).compose(due -> awaitChecks(command, leftMillis - POLL_MILLIS));
+        return Loops.repeat(turn -> {
+            boolean isDone = turn * POLL_MILLIS >= leftMillis
+                    || command.isReversed
+                    || covered(command).stream().allMatch(claim -> !claim.isActive() || claim.isHealthy());
+            return isDone
+                    ? Future.succeededFuture(false)
+                    : loop.delay(POLL_MILLIS).map(true);
+        });
     }
 
     /** Writes the keys, and waits for the other members. A drain also waits for the requests that confirmations have overtaken. */
