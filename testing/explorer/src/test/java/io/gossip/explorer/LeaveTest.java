@@ -135,7 +135,9 @@ class LeaveTest {
     void aVoterDoesNotWaitForAQuorumThatHasCrashedOrWasLostLongAgo(boolean isConfirmed) {
         Simulation.run(1, simulation -> {
             List<Member> members = voters(simulation, 3);
-            simulation.await(logIn(members.get(0)));
+            if (isConfirmed) { // the last copy of a session waits for lost machines
+                simulation.await(logIn(members.get(0)));
+            }
             members.subList(1, 3)
                     .forEach(
                             isConfirmed ? Member::kill : member -> member.host().powerOff());

@@ -13,7 +13,10 @@ import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Runner;
+import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -349,7 +352,7 @@ class MapTest {
 
     @ParameterizedTest(name = "the last member never saw it live: {0}")
     @ValueSource(booleans = {false, true})
-    void aMachineThatWasLostLongAgoNeitherFailsNorDelaysAStop(boolean isLastMemberNew) {
+    void aMachineThatWasLostLongAgoFailsNoStopAndDelaysOnlyALastCopyThatHasMetIt(boolean isLastMemberNew) {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 2, options -> options);
             Member last = members.get(0);
@@ -365,9 +368,17 @@ class MapTest {
 
             Future<Void> left = leave(last);
             simulation.sleep(ofSeconds(3));
+            assertThat(left.succeeded()).isEqualTo(isLastMemberNew);
 
+            simulation.sleep(ofSeconds(23));
             assertThat(left.succeeded()).isTrue();
         });
+    }
+
+    /** The partition and a blocked gossip port have hidden the other member of a pair for over a minute. */
+    @Test
+    void theLastCopyWaitsForAMemberBehindALongPartition() {
+        Expect.passes(Runner.run(RandomScenario.of(149_567_176_809_843L, true)), Checker.DURABILITY);
     }
 
     private static Future<Void> leave(Member member) {

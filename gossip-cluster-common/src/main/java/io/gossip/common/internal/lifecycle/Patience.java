@@ -20,7 +20,7 @@ public final class Patience {
     /** A handover that takes longer says so in the log, once, so that an operator does not take the process for hung. */
     public static final long NOTICE_MILLIS = 5_000;
 
-    /** A machine that was lost long ago stays listed, and must not delay or fail the stop of a cluster. */
+    /** A machine that was lost long ago stays listed, and must not fail the stop of a cluster. */
     public static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** The time that a newly listed member has to become live. Otherwise it was dead before this member heard of it. */

@@ -43,6 +43,7 @@ final class Handover {
      *
      * @param confirmation whether an heir has confirmed the entries, may still do so, or cannot
      * @param hasCandidate whether a member that stays is live, or may return
+     * @param isSearching whether a seed node, or a member that has long been silent, may still respond. That is too unlikely to fail the leave
      * @param isCatchingUp whether writes may be waiting for the member to catch up after a pause
      */
     record Facts(
@@ -50,7 +51,7 @@ final class Handover {
             long lastTransferMillis,
             boolean isAnythingAtStake,
             boolean hasCandidate,
-            boolean isAskingSeeds,
+            boolean isSearching,
             boolean isCatchingUp) {}
 
     private final long leaveStartMillis;
@@ -74,7 +75,8 @@ final class Handover {
         }
         state = next(facts, nowMillis);
         return switch (state) {
-            case OPEN, SEALED -> facts.hasCandidate ? wait : new Answer.Wait("a seed node may still respond");
+            case OPEN, SEALED ->
+                facts.hasCandidate ? wait : new Answer.Wait("a silent member or seed node may still respond");
             case DONE, LAST_MEMBER -> Answer.PROCEED;
             case FAILED -> new Answer.Fail(wait.reason());
         };
@@ -83,7 +85,7 @@ final class Handover {
     private State next(Facts facts, long nowMillis) {
         boolean isStalled = nowMillis - Math.max(startMillis, facts.lastTransferMillis) > OVERTIME_MILLIS;
         boolean isOverdue = nowMillis - (isStalled ? leaveStartMillis : startMillis) > Patience.TIMEOUT_MILLIS;
-        if (isOverdue || !(facts.hasCandidate || facts.isAskingSeeds)) {
+        if (isOverdue || !(facts.hasCandidate || facts.isSearching)) {
             return withoutHeir(facts);
         }
         return nowMillis - leaveStartMillis > WRITE_GRACE_MILLIS && !facts.isCatchingUp ? State.SEALED : state;
