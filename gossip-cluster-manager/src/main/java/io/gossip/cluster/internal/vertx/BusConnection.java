@@ -5,6 +5,7 @@ import io.gossip.cluster.internal.status.BusBacklog;
 import io.gossip.common.internal.lifecycle.RunningClock;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.vertx.CloseSteps;
+import io.gossip.transport.internal.vertx.Loops;
 import io.gossip.transport.internal.vertx.Sockets;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.vertx.core.Future;
@@ -22,6 +23,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.channels.ClosedChannelException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -320,9 +322,11 @@ final class BusConnection {
 
     /** A blocked consumer gets as much time for the TLS handshake as it would get without TLS. */
     private Future<NetSocket> dial() {
-        return dialOnce()
-                .recover(
-                        cause -> isBlocked(cause) && isOpen() && writer.isHeld() ? dial() : Future.failedFuture(cause));
+        return Loops.until(turn -> dialOnce()
+                .map(Optional::of)
+                .recover(cause -> isBlocked(cause) && isOpen() && writer.isHeld()
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(cause)));
     }
 
     private static boolean isBlocked(Throwable cause) {
