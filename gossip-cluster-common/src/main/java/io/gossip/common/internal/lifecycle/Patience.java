@@ -5,7 +5,8 @@ import io.gossip.core.internal.table.Member;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which silent members a leaving member waits for, with its map entries and with its Raft vote alike.
+ * Decides which silent members a leaving member waits for, with its map entries and with its Raft vote. The last copy of the map entries
+ * also waits for those that fell silent long ago.
  *
  * <p>The age of a loss is taken at the start of the leave. Otherwise a wait could end before its limit, just as a partition heals.
  * Times in nanoseconds are monotonic.

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * ready before any other member knows it.
  *
  * <p>That takes half a second. The last copy of some data waits on while a partition may hide a seed node, and its owner sets the
- * limit. It does not wait for an address whose member it has seen leave or end, so a whole cluster still stops quickly.
+ * limit. It does not wait for an address whose member it has seen leave or end, which keeps the stop of a whole cluster short.
  *
  * <p><b>Threads:</b> confined to the context of the node.
  */
