@@ -79,19 +79,25 @@ record Majorities(History history, Faults faults, List<Join> strandedJoins) {
     }
 
     /**
-     * {@return whether a one-way cut or a blocked port still keeps a member from another, and it has reached nobody at some time since that began}
-     * It may have given up its vote to the other one, which has then written alone.
+     * {@return whether one-way cuts or blocked ports have kept a member from all others at once, and one of those faults lasts} It may
+     * have given up its vote to the member behind that fault, which has then written alone.
      */
     private boolean mayStandAside(Life life, double from, double to) {
-        return history.dataLives().stream()
+        List<List<Disturbance>> links = history.dataLives().stream()
                 .filter(other -> !other.equals(life) && other.serves(from, to))
-                .flatMap(other -> faults.on(life, other).stream())
-                .filter(block -> BLOCKS.contains(block.step().action()) && block.overlaps(from, to))
-                .anyMatch(block -> history.disturbances.stream()
-                        .mapToDouble(Disturbance::from)
-                        .filter(at -> at >= Math.max(block.from(), life.started) && at <= from)
-                        .mapToObj(at -> count(life, at, at, at))
-                        .anyMatch(count -> count.reached() == 1 && count.missing() > 1));
+                .map(other -> faults.on(life, other).stream()
+                        .filter(fault -> BLOCKS.contains(fault.step().action()))
+                        .toList())
+                .toList();
+        return links.stream()
+                .flatMap(List::stream)
+                .mapToDouble(Disturbance::from)
+                .filter(at -> at <= from && links.stream().allMatch(link -> lasts(link, at, at)))
+                .anyMatch(at -> links.stream().anyMatch(link -> lasts(link, at, from)));
+    }
+
+    private static boolean lasts(List<Disturbance> faults, double from, double to) {
+        return faults.stream().anyMatch(fault -> fault.from() <= from && fault.to() >= to);
     }
 
     /** {@return whether that may fail its readiness at a time} One of a pair stays ready while the other is silent, but not if only their peer port fails. */
