@@ -143,7 +143,7 @@ class SessionScenarioTest {
     }
 
     @Test
-    void aLeavingMemberDoesNotWaitForOneThatHasLongBeenUnreachableButWarns() {
+    void aLeavingMemberHandsItsSessionsOverWhenALongPartitionHeals() {
         Life left = life(
                 passes(
                         cluster(2, Seeds.ALL)
@@ -153,10 +153,10 @@ class SessionScenarioTest {
                                 .fill(1, 100)
                                 .stop(1)
                                 .awaitEnd(1),
-                        Checker.LATENCY),
+                        Checker.DURABILITY),
                 1);
-        assertThat(left.ended - left.leaving).isLessThan(3_000);
-        assertThat(left.hasReportedLoss).isTrue();
+        assertThat(left.ended - left.leaving).isBetween(9_000.0, 13_000.0);
+        assertThat(left.hasReportedLoss).isFalse();
     }
 
     @Test
