@@ -17,4 +17,4 @@ labels:
     includeTemplates: true
 images:
   - name: gossip
-    newTag: 0.10.0-SNAPSHOT
+    newTag: 0.10.0
