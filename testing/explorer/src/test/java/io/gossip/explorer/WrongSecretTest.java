@@ -148,11 +148,12 @@ class WrongSecretTest {
 
     /** It has no seed node to ask, but the other members keep contacting it. */
     @ParameterizedTest
-    @CsvSource({"a, b, shop", "a, a, other", "'', a, shop"})
-    void theOnlySeedNodeIsHeldIfAnUpdateBeginsWithIt(String oldSecrets, String secrets, String clusterId) {
+    @CsvSource({"a, b, shop, false", "a, b, shop, true", "a, a, other, false", "'', a, shop, false"})
+    void theOnlySeedNodeIsHeldIfAnUpdateBeginsWithIt(
+            String oldSecrets, String secrets, String clusterId, boolean isNamed) {
         run(cluster -> {
             cluster.shared.setClusterId("shop");
-            Member seed = cluster.formAroundOneSeed(oldSecrets);
+            Member seed = cluster.formAroundOneSeed(oldSecrets, isNamed);
             cluster.stop(seed);
             Member wrong = seed.host().start(cluster.options(secrets).setClusterId(clusterId));
 
@@ -167,7 +168,7 @@ class WrongSecretTest {
     @ValueSource(booleans = {true, false})
     void theOnlySeedNodeHasTheSessionsWhenItsRestartCompletesBesideAMemberWithAWrongSecret(boolean crashes) {
         run(cluster -> {
-            Member seed = cluster.formAroundOneSeed("a");
+            Member seed = cluster.formAroundOneSeed("a", false);
             cluster.startUnlisted("b");
             if (crashes) {
                 seed.kill();
@@ -180,6 +181,18 @@ class WrongSecretTest {
             assertThat(cluster.simulation.runUntil(restarted.ready()::succeeded, ofSeconds(20)))
                     .isTrue();
             assertThat(cluster.sessions(restarted)).isEqualTo(1);
+        });
+    }
+
+    @Test
+    void aLonePodStartsAtAnAddressThatAnotherClusterStillContacts() {
+        run(cluster -> {
+            Member former = cluster.formAroundOneSeed("a", true);
+            former.kill();
+
+            cluster.awaitReady(List.of(former.host()
+                    .setVariable("KUBERNETES_SERVICE_HOST", "192.0.2.250")
+                    .start(cluster.options("b"))));
         });
     }
 
@@ -411,10 +424,11 @@ class WrongSecretTest {
             return fill(startAll(secrets, secrets, secrets));
         }
 
-        /** Does the same with one literal seed address; {@return the member at that address} */
-        Member formAroundOneSeed(String secrets) {
+        /** Does the same with one seed node, given by its name or its address; {@return that member} */
+        Member formAroundOneSeed(String secrets, boolean isNamed) {
             Host host = newHost();
-            shared.setSeedNodes(List.of(host.gossipAddress()));
+            simulation.nameServer().put("seed.test", () -> List.of(host));
+            shared.setSeedNodes(List.of(isNamed ? "seed.test:7280" : host.gossipAddress()));
             return fill(List.of(host.start(options(secrets)), startUnlisted(secrets), startUnlisted(secrets)))
                     .get(0);
         }

@@ -62,7 +62,7 @@ public final class SecretMismatches {
         return Reaction.LOOK_UP;
     }
 
-    /** Notes such a datagram at the cluster's only seed node, which does nothing about it. */
+    /** Also records the sender of such a datagram if it is no seed node. Only the cluster's only seed node does that. */
     public void receivedAtOnlySeed(GossipAddress source, long nowNanos) {
         recordedNanos.values().removeIf(recorded -> nowNanos - recorded >= MEMORY_NANOS);
         if (recordedNanos.size() < MAX_SENDERS || recordedNanos.containsKey(source)) {

@@ -94,7 +94,9 @@ public final class NodeRuntime {
                 this::changed,
                 logger);
         neighbours = new LocalNeighbours(addresses.localRange(), this::options, logger);
-        seeds = new NodeSeeds(driver, refresher, neighbours, this::options, logger);
+        boolean isInPod =
+                !Environment.of(context.vertx()).settings().kubernetesHost().isEmpty();
+        seeds = new NodeSeeds(driver, refresher, neighbours, this::options, isInPod, logger);
         liveness = new Liveness(context, driver, peerPort, this::options, jitter, logger);
         rounds = new Rounds(context, driver, liveness.prober(), persistence, health, this::options, jitter);
         reloader = new Reloader(options, Environment.of(context.vertx()), driver, socket, liveness, rounds, seeds);

@@ -6,7 +6,6 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.table.SeedReplies;
 import io.gossip.transport.GossipNodeOptions;
-import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.address.AddressSelectionRules;
 import io.gossip.transport.internal.discovery.PeriodicSeedRefresher;
 import io.gossip.transport.internal.discovery.SecretMismatches;
@@ -31,18 +30,24 @@ public final class NodeSeeds {
     private final SecretMismatches mismatches;
     private final Logger logger;
     private volatile boolean hasLookedUp;
+    private boolean isOnlySeed;
+
+    /** Whether the seeds have listed another node, or are a pod's. A lone pod may have an address that another cluster still contacts. */
+    private boolean mayListOthers;
 
     NodeSeeds(
             EngineDriver driver,
             PeriodicSeedRefresher refresher,
             LocalNeighbours neighbours,
             Supplier<GossipNodeOptions> options,
+            boolean isInPod,
             Logger logger) {
         this.driver = driver;
         this.refresher = refresher;
         this.neighbours = neighbours;
         this.options = options;
         this.mismatches = new SecretMismatches(driver.nanoTime());
+        this.mayListOthers = isInPod;
         this.logger = logger;
     }
 
@@ -58,6 +63,10 @@ public final class NodeSeeds {
     }
 
     private void resolved(Set<GossipAddress> addresses) {
+        GossipAddress own = driver.engine().config().self().gossipAddress();
+        mayListOthers |= options.get().hasSeeds() && !addresses.stream().allMatch(own::equals);
+        isOnlySeed = !mayListOthers
+                && addresses.stream().map(AddressSelectionRules::ip).anyMatch(ip -> !ip.isLoopbackAddress());
         mismatches.setSeeds(addresses);
         driver.handle(new Input.SeedNodesResolved(addresses));
     }
@@ -82,9 +91,8 @@ public final class NodeSeeds {
         if (!driver.isRunning() || neighbours.contains(source)) {
             return;
         }
-        if (isOnlySeed()) {
+        if (isOnlySeed) {
             mismatches.receivedAtOnlySeed(source, driver.nanoTime());
-            return;
         }
         switch (mismatches.received(source, driver.nanoTime())) {
             case NONE -> {}
@@ -124,16 +132,9 @@ public final class NodeSeeds {
         return refresher;
     }
 
-    /**
-     * {@return whether the seeds list only this node, on a network} It then cannot ask anybody for its cluster, and must be found.
-     * A name that resolves only to this node does not count: its address may have belonged to another cluster, as in a pod network.
-     */
+    /** {@return whether the seeds have led only to this node, on a network} It then cannot ask anybody for its cluster, and must be found. */
     public boolean isOnlySeed() {
-        return !options.get().hasSeeds()
-                && options.get().getSeedNodes().stream()
-                        .flatMap(seed -> HostPort.parse("seedNodes", seed).literal().stream())
-                        .map(AddressSelectionRules::ip)
-                        .anyMatch(ip -> !ip.isLoopbackAddress());
+        return isOnlySeed;
     }
 
     public boolean hasLookedUp() {

@@ -199,7 +199,7 @@ public final class NodeInternals {
         return seeds().withOtherSecret();
     }
 
-    /** Returns whether the seeds list only this node, on a network. Call it on the node's context. */
+    /** Returns whether the seeds lead only to this node, on a network. Call it on the node's context. */
     public boolean isOnlySeed() {
         return seeds().isOnlySeed();
     }
