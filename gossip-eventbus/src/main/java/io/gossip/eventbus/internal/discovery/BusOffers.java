@@ -157,7 +157,7 @@ final class BusOffers {
         }
         long endNanos = endNanos();
         BooleanSupplier isIdle = deliveries.idle(binding.address);
-        return await(() -> hasSuccessor(binding) || isIdle.getAsBoolean(), IDLE_MILLIS)
+        return loop.poll(() -> hasSuccessor(binding) || isIdle.getAsBoolean(), POLL_MILLIS, IDLE_MILLIS)
                 .compose(idle -> {
                     binding.consumers.forEach(BusConsumer::detach);
                     return finish(binding, endNanos, BusConsumer::unregister, () -> remove(claim));
@@ -194,7 +194,7 @@ final class BusOffers {
                                 loop.call(() -> afterBacklog.apply(consumer).<Void>mapEmpty())))
                 .toList();
         Future<Void> answered = Future.join(ended)
-                .compose(done -> await(deliveries.answered(binding.address), millisUntil(endNanos)))
+                .compose(done -> loop.poll(deliveries.answered(binding.address), POLL_MILLIS, millisUntil(endNanos)))
                 .andThen(done -> afterReplies.run());
         return loop.within(Math.max(0, millisUntil(endNanos)) + 2 * POLL_MILLIS, answered)
                 .otherwiseEmpty();
@@ -205,11 +205,5 @@ final class BusOffers {
         return Loops.repeat(turn -> loop.delay(POLL_MILLIS)
                 .compose(due -> loop.call(consumer::hasBacklog))
                 .map(hasBacklog -> hasBacklog && millisUntil(endNanos) > 0));
-    }
-
-    private Future<Void> await(BooleanSupplier condition, long leftMillis) {
-        return Loops.repeat(turn -> turn * POLL_MILLIS >= leftMillis || condition.getAsBoolean()
-                ? Future.succeededFuture(false)
-                : loop.delay(POLL_MILLIS).map(true));
     }
 }

@@ -8,7 +8,6 @@ import io.gossip.eventbus.internal.index.OfferStatus;
 import io.gossip.eventbus.internal.vertx.LastingContext;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.vertx.Loops;
 import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -158,14 +157,11 @@ public final class Drains {
     }
 
     private Future<Void> awaitChecks(Command command, long leftMillis) {
-        return Loops.repeat(turn -> {
-            boolean isDone = turn * POLL_MILLIS >= leftMillis
-                    || command.isReversed
-                    || covered(command).stream().allMatch(claim -> !claim.isActive() || claim.isHealthy());
-            return isDone
-                    ? Future.succeededFuture(false)
-                    : loop.delay(POLL_MILLIS).map(true);
-        });
+        return loop.poll(
+                () -> command.isReversed
+                        || covered(command).stream().allMatch(claim -> !claim.isActive() || claim.isHealthy()),
+                POLL_MILLIS,
+                leftMillis);
     }
 
     /** Writes the keys, and waits for the other members. A drain also waits for the requests that confirmations have overtaken. */

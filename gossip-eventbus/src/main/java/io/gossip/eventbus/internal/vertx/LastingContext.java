@@ -3,6 +3,7 @@ package io.gossip.eventbus.internal.vertx;
 
 import io.gossip.transport.internal.timer.TimerHandle;
 import io.gossip.transport.internal.timer.TimerScheduler;
+import io.gossip.transport.internal.vertx.Loops;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -15,6 +16,7 @@ import io.vertx.core.internal.VertxInternal;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +88,13 @@ public final class LastingContext implements TimerScheduler {
 
     public Future<Void> delay(long millis) {
         return context.timer(millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** {@return completes when a condition holds, or after a limit} The first check runs at once, and the others on this context. */
+    public Future<Void> poll(BooleanSupplier condition, long intervalMillis, long limitMillis) {
+        return Loops.repeat(turn -> turn * intervalMillis >= limitMillis || condition.getAsBoolean()
+                ? Future.succeededFuture(false)
+                : delay(intervalMillis).map(true));
     }
 
     @Override
