@@ -148,7 +148,7 @@ public final class SharedSecretManager {
                     Level.WARNING,
                     "all secrets in " + file
                             + " were replaced at once: members that have only the old ones are disconnected."
-                            + " Give them the new file, or put the old encrypting secret back on the first line"
+                            + " Unless the old ones were wrong, give those members the new file, or put the old encrypting secret back on the first line"
                             + " until all have the new one");
         }
         encryption.rotateKeys(changed.secrets());
