@@ -27,6 +27,21 @@ class LateRecoveryTest {
         run(149_567_176_809_695L);
     }
 
+    @Test
+    void aMemberWhoseLogSeemsToComeFromALaterVersionStartsWithAnEmptyDirectory() {
+        run(602_159_477_468_019L);
+    }
+
+    @Test
+    void aClearBehindALongPartitionDoesNotReachTheOtherSide() {
+        passes(Runner.run(RandomScenario.of(602_159_477_468_111L, true)), Checker.EXPIRY);
+    }
+
+    @Test
+    void aBootstrapWaitsForLostMachinesThatOnlyEarlierMembersHaveMet() {
+        run(602_159_477_468_115L);
+    }
+
     private static void run(long seed) {
         passes(Runner.run(RandomScenario.of(seed, true)), Checker.AVAILABILITY);
     }

@@ -89,12 +89,28 @@ final class ExpiryRules {
                                 history,
                                 exemptions);
             }
+            if (reason == null && isCleared && !isCertain) {
+                reason = forMissedClears(between, read, history, exemptions);
+            }
             verdict.judge(
                     read.isFound() == isValid,
                     harm,
                     reason,
                     () -> put + ". Then " + (isCleared ? "the map was cleared, and " : "") + read);
         }
+    }
+
+    /** {@return why a read may miss all of these clears} A clear is a write of its own member. */
+    private static @Nullable Reason forMissedClears(
+            List<CacheCall> clears, CacheCall read, History history, Exemptions exemptions) {
+        Reason reason = null;
+        for (CacheCall clear : clears) {
+            reason = forStaleRead(clear.life(), read.life(), clear.invoked(), read.returned(), history, exemptions);
+            if (reason == null) {
+                return null;
+            }
+        }
+        return reason;
     }
 
     /** {@return for how long between two calls broken disks may have kept all voters down} A time to live stands still meanwhile. */

@@ -11,9 +11,11 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Action;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
@@ -338,15 +340,29 @@ final class ProgressExemptions {
                         .anyMatch(life -> life.address.equals(lost.address) && life.serves(time, time));
     }
 
-    /** {@return whether no member runs at a seed address, or at that of a member that a running one has met, and has not seen leave} A plain seed node has met them all. */
+    /** {@return whether no member runs at a seed address, or at that of a member that a running one has heard of, and has not seen leave} A plain seed node has met them all. */
     private boolean hasSilentAddress(double time) {
+        Set<Life> known = knownAt(time);
         Stream<String> unaccounted = history.lives.stream()
                 .filter(life -> life.ended <= time && (life.hasCrashed() || isCutOff(life, life.leaving, life.ended)))
-                .filter(life -> history.plainSeed != null
-                        || history.lives.stream().anyMatch(other -> other.ended > time && other.met.containsKey(life)))
+                .filter(life -> history.plainSeed != null || known.contains(life))
                 .map(life -> life.address);
         return Stream.concat(history.seedAddresses.stream(), unaccounted)
                 .anyMatch(address ->
                         history.lives.stream().noneMatch(life -> life.address.equals(address) && life.ended > time));
+    }
+
+    /** {@return the running members, and those that a chain of meetings leads to} Gossip passes on the members that have ended too. */
+    private Set<Life> knownAt(double time) {
+        Set<Life> known = new HashSet<>();
+        List<Life> added =
+                history.lives.stream().filter(life -> life.ended > time).toList();
+        while (known.addAll(added)) {
+            added = added.stream()
+                    .flatMap(life -> life.met.keySet().stream())
+                    .distinct()
+                    .toList();
+        }
+        return known;
     }
 }

@@ -20,6 +20,7 @@ import io.gossip.junit.internal.simulation.Network;
 import io.gossip.junit.internal.simulation.Port;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -130,7 +131,7 @@ final class Injector {
             case POWER_OFF -> ifPresent(process, cluster::powerOff);
             case CHECKPOINT -> ifPresent(member.map(Member::node).flatMap(RaftProbe::of), RaftProbe::requestSnapshot);
             case WIPE_DISK -> cluster.damageDisk(step.target(), HostDisk::wipe);
-            case CORRUPT_DISK -> cluster.damageDisk(step.target(), HostDisk::corrupt);
+            case CORRUPT_DISK -> cluster.damageDisk(step.target(), Injector::corrupt);
             case COPY_DISK -> cluster.copyDisk(step.target());
             case RESTORE_DISK -> cluster.restoreDisk(step.target());
             case SLOW_DISK -> last(step, Set.of(), host.get().disk().slow(ofMillis(step.amount())));
@@ -166,6 +167,15 @@ final class Injector {
             case STALE_LOOKUPS -> last(step, simulation.nameServer().freeze(name));
             case FAIL_LOOKUPS -> last(step, simulation.nameServer().fail(name));
         };
+    }
+
+    /** The format number of the member log has no checksum. A member refuses a higher one, and asks its operator for an empty directory. */
+    private static void corrupt(HostDisk disk) {
+        disk.corrupt();
+        if (disk.snapshot().values().stream()
+                .anyMatch(file -> new String(file, StandardCharsets.ISO_8859_1).startsWith("gossip-member 2\n"))) {
+            disk.wipe();
+        }
     }
 
     private static <T> boolean ifPresent(Optional<T> target, Consumer<T> action) {
