@@ -42,6 +42,16 @@ class LateRecoveryTest {
         run(602_159_477_468_115L);
     }
 
+    @Test
+    void theLargerSideOfAPartitionWaitsIfACutLinkDividesIt() {
+        run(602_159_477_468_425L);
+    }
+
+    @Test
+    void aPauseProlongsTheFailuresThatFollowNodeLeftWithoutAQuorum() {
+        passes(Runner.run(RandomScenario.of(602_159_477_468_427L, true)), Checker.WAITING_OPERATIONS);
+    }
+
     private static void run(long seed) {
         passes(Runner.run(RandomScenario.of(seed, true)), Checker.AVAILABILITY);
     }

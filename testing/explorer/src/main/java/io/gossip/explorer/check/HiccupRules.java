@@ -58,6 +58,9 @@ record HiccupRules(History history, Exemptions exemptions) {
         if (hiccup.isSlowness() && !group.votersAt(to).all().stream().allMatch(HiccupRules::waits)) {
             return Reason.LEADER_IMPAIRED; // elections adapt only at voters with the setting
         }
+        if (isCleaningUp(life, hiccup.from(), operation.invoked)) {
+            return Reason.NO_MAJORITY;
+        }
         return isStillUnserved(life, hiccup.from()) && hasLostLockAndGroup(life, operation.invoked)
                 ? Reason.HELD_LOCK
                 : forHolder(operation, hiccup);
@@ -89,12 +92,24 @@ record HiccupRules(History history, Exemptions exemptions) {
     private boolean hasLostLockAndGroup(Life life, double time) {
         return history.holds.stream()
                 .filter(hold -> hold.life.equals(life) && hold.wasRevoked && hold.to() <= time)
-                .anyMatch(hold -> history.operations.stream()
-                        .noneMatch(other -> other.life.equals(life)
-                                && other.kind.isConsistent()
-                                && other.hasSucceeded()
-                                && other.invoked > hold.to()
-                                && other.returned < time));
+                .anyMatch(hold -> !hasReachedGroup(life, hold.to(), time));
+    }
+
+    /** After {@code nodeLeft} without a quorum, a member's operations fail at once until it reaches the group, which a hiccup can delay. */
+    private boolean isCleaningUp(Life life, double hiccupFrom, double time) {
+        return life.nodeEvents.stream()
+                .filter(event -> !event.isAdded() && event.time() < hiccupFrom)
+                .anyMatch(event -> exemptions.groups.forOutage(life, event.time(), event.time()) == Reason.NO_MAJORITY
+                        && !hasReachedGroup(life, event.time(), time));
+    }
+
+    private boolean hasReachedGroup(Life life, double from, double to) {
+        return history.operations.stream()
+                .anyMatch(operation -> operation.life.equals(life)
+                        && operation.kind.isConsistent()
+                        && operation.hasSucceeded()
+                        && operation.invoked > from
+                        && operation.returned < to);
     }
 
     private @Nullable Reason forHolder(Operation operation, Hiccup hiccup) {

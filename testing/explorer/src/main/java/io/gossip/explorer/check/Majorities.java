@@ -75,7 +75,27 @@ record Majorities(History history, Faults faults, List<Join> strandedJoins) {
     /** {@return whether a member may have reached no more than half of the data members at some time in an interval} */
     boolean lacksMajority(Life life, double from, double to) {
         Count count = count(life, from, to, from);
-        return count.reached() <= count.missing() || inheritsMinority(life, from, to) || mayStandAside(life, from, to);
+        return count.reached() - yielding(life, from, to) <= count.missing()
+                || inheritsMinority(life, from, to)
+                || mayStandAside(life, from, to);
+    }
+
+    /** {@return how many of the members that one reaches may have given up their votes, because a blocked link leaves them no majority} */
+    private long yielding(Life life, double from, double to) {
+        return history.dataLives().stream()
+                .filter(other ->
+                        !other.equals(life) && other.serves(from, to) && faults.areConnected(life, other, from, to))
+                .filter(other -> history.dataLives().stream()
+                        .anyMatch(third -> third.serves(from, to)
+                                && faults.isBroken(
+                                        other,
+                                        third,
+                                        from,
+                                        to,
+                                        fault -> BLOCKS.contains(fault.step().action()))))
+                .map(other -> count(other, from, to, from))
+                .filter(count -> count.reached() <= count.missing())
+                .count();
     }
 
     /**
