@@ -52,6 +52,11 @@ class LateRecoveryTest {
         passes(Runner.run(RandomScenario.of(602_159_477_468_427L, true)), Checker.WAITING_OPERATIONS);
     }
 
+    @Test
+    void aConsumerWhoseNodeIsClosedCannotReplyToANewCaller() {
+        passes(Runner.run(RandomScenario.of(230_207_895_609_383L, true)), Checker.CONSUMER_REQUESTS);
+    }
+
     private static void run(long seed) {
         passes(Runner.run(RandomScenario.of(seed, true)), Checker.AVAILABILITY);
     }

@@ -96,7 +96,9 @@ final class ConsumerRules {
     }
 
     private @Nullable Reason failureExemption(BusCall call, Life target) {
-        if (target.hasCrashed() && target.ended <= call.returned) {
+        // A member whose node is closed cannot look up the caller for its reply.
+        if ((target.hasCrashed() && target.ended <= call.returned)
+                || (call.handlers.contains(target) && target.nodeClosed <= call.returned)) {
             return Reason.PROVIDER_CRASHED;
         }
         if (faults.isBroken(call.caller, target, call.sent - Checker.SETTLE_MILLIS, call.returned, fault -> true)) {

@@ -98,7 +98,7 @@ public final class Exemptions {
         RIVALS,
         /** New members do not bootstrap a group while a silent address may hide an existing one. */
         BOOTSTRAP_WAIT,
-        /** The process of a provider has crashed. */
+        /** The process of a provider has crashed, or its application closed the node while it handled the request. */
         PROVIDER_CRASHED,
         /** A server was slow, responded with an error, or never responded. */
         PROVIDER_SICK,
