@@ -76,8 +76,25 @@ final class BusClients {
             return;
         }
         BusMessage.Mode[] modes = BusMessage.Mode.values();
-        BusMessage message =
-                new BusMessage(modes[random.nextInt(modes.length)], application.life(), address, cluster.now());
+        send(application, address, modes[random.nextInt(modes.length)]);
+    }
+
+    /** Lets every member send a request to each entry of its routes, which the bus uses in turn. A stale entry then loses one. */
+    void audit() {
+        for (int index = 0; index < ADDRESSES; index++) {
+            String address = "news-" + index;
+            long consumers = history.subscriptions.stream()
+                    .filter(consumer -> consumer.address.equals(address))
+                    .filter(consumer -> Math.min(consumer.cancelled, consumer.life.ended) == History.NEVER)
+                    .count();
+            for (int turn = 0; consumers > 0 && turn < consumers + MAX_CONSUMERS; turn++) {
+                cluster.serving().forEach(application -> send(application, address, BusMessage.Mode.REQUEST));
+            }
+        }
+    }
+
+    private void send(Application application, String address, BusMessage.Mode mode) {
+        BusMessage message = new BusMessage(mode, application.life(), address, cluster.now());
         List<String> listed = application.member().reachable();
         history.lives.stream()
                 .filter(life -> life.hasCrashed() && !listed.contains(life.vertxId))

@@ -196,6 +196,10 @@ final class Clients {
         }
     }
 
+    void auditBus() {
+        bus.audit();
+    }
+
     private void operateFurther(Application application) {
         int choice = random.nextInt(hasConsistentData ? 16 : 12);
         if (choice < 4 || (application.life().isLite() && choice < 12)) {

@@ -29,6 +29,9 @@ public final class Runner {
     /** The time for which the clients go on after the cluster has settled. */
     private static final long CALM_MILLIS = 3_000;
 
+    /** An operation learns its group after it has returned, and a message is judged only if it had the time to arrive. */
+    private static final long LAST_WAIT_MILLIS = 1_100;
+
     /** Vert.x logs these when a start or a stop fails, which faults can cause. The other checkers decide whether it had to. */
     private static final List<String> LIFECYCLE_ERRORS =
             List.of("Failed to initialize clustered Vert.x", "Failed to leave cluster", "Undeploy failed");
@@ -161,7 +164,8 @@ public final class Runner {
         simulation.timeline().note("audit");
         clients.audit();
         awaitResponses();
-        simulation.sleep(ofMillis(History.SAMPLE_MILLIS)); // an operation learns its group after it has returned
+        clients.auditBus();
+        simulation.sleep(ofMillis(LAST_WAIT_MILLIS));
         history.ended = cluster.now();
     }
 
