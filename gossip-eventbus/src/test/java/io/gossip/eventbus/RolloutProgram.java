@@ -28,6 +28,10 @@ import java.util.function.Function;
 /** A provider or a caller of {@link ServiceRolloutIT}. The arguments are its name, its address, a seed node, the directory of the secrets, and the {@link Setup}. */
 final class RolloutProgram {
     static final long TIMEOUT_MILLIS = 10_000;
+
+    /** A caller reaches its rate in this time. At once, the handshakes of four cold JVMs would keep two cores busy for many seconds. */
+    static final int RAMP_SECONDS = 10;
+
     static final String SECRET = "secret";
     static final String KEY_STORE = "store.p12";
     static final String PASSWORD = "password";
@@ -131,6 +135,7 @@ final class RolloutProgram {
         private final PfxOptions certificate;
         private volatile boolean isSending;
         private int count;
+        private int sendingMillis;
 
         Caller(String name, Setup setup, PfxOptions certificate) {
             this.name = name;
@@ -159,7 +164,9 @@ final class RolloutProgram {
                     .setTimeout(TIMEOUT_MILLIS);
             int pairs = setup.callsPerSecond * PERIOD_MILLIS / 2_000;
             vertx.setPeriodic(PERIOD_MILLIS, timer -> {
-                for (int i = 0; i < pairs && isSending; i++) {
+                sendingMillis = Math.min(sendingMillis + (isSending ? PERIOD_MILLIS : 0), RAMP_SECONDS * 1_000);
+                int due = Math.max(1, pairs * sendingMillis / (RAMP_SECONDS * 1_000));
+                for (int i = 0; i < due && isSending; i++) {
                     send(
                             "post",
                             outcome -> http.request(post).compose(request -> {

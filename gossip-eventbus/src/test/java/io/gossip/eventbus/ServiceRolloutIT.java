@@ -68,6 +68,7 @@ class ServiceRolloutIT {
             }
             callers.forEach(caller -> caller.command("start"));
             providers.forEach(provider -> provider.awaitEveryClient(setup));
+            awaitOutcomes(setup.callers * setup.callsPerSecond * RolloutProgram.RAMP_SECONDS / 2);
 
             for (int i = 0; i < REPLACEMENTS; i++) {
                 Jvm old = providers.remove(0);
@@ -144,11 +145,8 @@ class ServiceRolloutIT {
                 network.address(0) + ":10000",
                 cluster.directory().toString(),
                 setup.name());
-        // A caller runs for long, and without the optimizing compiler, its TLS can saturate a core.
-        List<String> options =
-                role.equals("caller") ? List.of("-Xmx128m", "-XX:TieredStopAtLevel=4") : List.of("-Xmx128m");
-        List<String> command =
-                MemberJvm.command(options, System.getProperty("java.class.path"), RolloutProgram.class, arguments);
+        List<String> command = MemberJvm.command(
+                List.of("-Xmx128m"), System.getProperty("java.class.path"), RolloutProgram.class, arguments);
         return cluster.add(name, log -> new Jvm(name, host, network.at(host, command), log))
                 .started();
     }
