@@ -19,10 +19,14 @@ record CleanUpRules(History history, Faults faults) {
     /** The time for which a member can count too much, because it adds up its ticks. It also bounds "at once". */
     private static final long TICK_MILLIS = 200;
 
+    static boolean isRefused(Operation operation) {
+        return operation.failure != null && operation.failure.contains(RaftFailureMessages.CUT_OFF);
+    }
+
     Verdict check() {
         Verdict verdict = new Verdict();
         for (Operation operation : history.operations) {
-            if (operation.failure != null && operation.failure.contains(RaftFailureMessages.CUT_OFF)) {
+            if (isRefused(operation)) {
                 verdict.check(mayRefuse(operation), () -> operation + ", although it had to wait");
             }
             if (isGuarded(operation) && history.disturbances.stream().anyMatch(fault -> mustRefuse(operation, fault))) {

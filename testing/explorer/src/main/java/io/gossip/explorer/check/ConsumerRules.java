@@ -97,8 +97,10 @@ final class ConsumerRules {
 
     private @Nullable Reason failureExemption(BusCall call, Life target) {
         // A member whose node is closed cannot look up the caller for its reply.
+        boolean hasJustClosed =
+                target.nodeClosed <= call.returned && call.sent <= target.nodeClosed + Checker.SETTLE_MILLIS;
         if ((target.hasCrashed() && target.ended <= call.returned)
-                || (call.handlers.contains(target) && target.nodeClosed <= call.returned)) {
+                || (hasJustClosed && call.handlers.contains(target))) {
             return Reason.PROVIDER_CRASHED;
         }
         if (faults.isBroken(call.caller, target, call.sent - Checker.SETTLE_MILLIS, call.returned, fault -> true)) {

@@ -58,7 +58,7 @@ record HiccupRules(History history, Exemptions exemptions) {
         if (hiccup.isSlowness() && !group.votersAt(to).all().stream().allMatch(HiccupRules::waits)) {
             return Reason.LEADER_IMPAIRED; // elections adapt only at voters with the setting
         }
-        if (isCleaningUp(life, hiccup.from(), operation.invoked)) {
+        if (CleanUpRules.isRefused(operation) && isCleaningUp(life, hiccup.from(), operation.invoked)) {
             return Reason.NO_MAJORITY;
         }
         return isStillUnserved(life, hiccup.from()) && hasLostLockAndGroup(life, operation.invoked)

@@ -992,6 +992,18 @@ class CheckerTest extends ForgedHistory {
     }
 
     @Test
+    void aBootstrapWaitsForALostMachineOnlyIfGossipCanHaveNamedIt() {
+        end(one, 50, Ending.CRASHED);
+        List.of(two, three).forEach(life -> end(life, 150, Ending.STOPPED));
+        startAlone(4, 140).met.put(two, 140_000.0);
+        recover("no group", true, 190_000, null);
+        assertExcused(Checker.RECOVERY, Reason.BOOTSTRAP_WAIT);
+
+        two.met.clear();
+        assertFails(Checker.RECOVERY);
+    }
+
+    @Test
     void aHoldNeedsAnOperatorOnlyIfHalfOfTheSeedAddressesAndAtLeastTwoAreVacant() {
         history.seedAddresses.addAll(List.of(one.address, "vacant"));
         history.seedsCorrected = 90_000;

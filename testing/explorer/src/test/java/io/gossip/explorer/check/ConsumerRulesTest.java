@@ -78,6 +78,17 @@ class ConsumerRulesTest extends ForgedHistory {
     }
 
     @Test
+    void aClosedNodeLosesOnlyItsOwnRepliesAndOnlyUntilTheCallersKnow() {
+        call.failure = new IllegalStateException();
+        three.nodeClosed = 60_001;
+        assertFails(Checker.CONSUMER_REQUESTS);
+        two.nodeClosed = 60_001;
+        assertExcused(Checker.CONSUMER_REQUESTS, Reason.PROVIDER_CRASHED);
+        two.nodeClosed = call.sent - Checker.SETTLE_MILLIS - 1;
+        assertFails(Checker.CONSUMER_REQUESTS);
+    }
+
+    @Test
     void aReplyMayBeLostOnlyInAForgottenConnectionFromItsConsumer() {
         call.failure = new IllegalStateException();
         history.forgotten.add(new History.Forgotten(List.of(three.address, one.address), 20_000));

@@ -165,6 +165,22 @@ class MajorityRulesTest extends ForgedHistory {
     }
 
     @Test
+    void aCutBetweenTwoOthersCostsTheMajorityOnlyIfTheyLoseTheirs() {
+        start(4, 0);
+        start(5, 0);
+        fail(one, 51, SESSION_GET, null);
+        disturb(Action.CUT, 2, 3, 45, 20);
+        disturb(Action.ISOLATE, 4, 0, 45, 20);
+        assertFails(Checker.AVAILABILITY);
+
+        disturb(Action.ISOLATE, 5, 0, 45, 20);
+        assertExcused(Checker.AVAILABILITY, Reason.NO_MAJORITY);
+
+        history.disturbances.remove(0);
+        assertFails(Checker.AVAILABILITY);
+    }
+
+    @Test
     void lostMachinesCostTheMajorityOnlyForHalfAMinuteAndKilledProcessesDoNot() {
         end(two, 50, Ending.CRASHED);
         end(three, 50, Ending.CRASHED);

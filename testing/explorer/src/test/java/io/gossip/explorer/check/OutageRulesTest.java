@@ -55,6 +55,20 @@ class OutageRulesTest extends ForgedHistory {
     }
 
     @Test
+    void aLaterHiccupProlongsOnlyTheRefusalsAndOnlyUntilTheGroupIsReached() {
+        refusedCleanUp();
+        disturb(Action.ISOLATE, 1, 0, 290, 10);
+        Operation read = fail(one, 292, Operation.Kind.MAP_GET, null);
+        assertFails(Checker.WAITING_OPERATIONS);
+
+        read.failure = RaftFailureMessages.CUT_OFF;
+        assertExcused(Checker.WAITING_OPERATIONS, Reason.NO_MAJORITY);
+
+        succeed(one, 200, Operation.Kind.MAP_GET, null, null);
+        assertFails(Checker.WAITING_OPERATIONS);
+    }
+
+    @Test
     void aLostLockExcusesFailuresOnlyUntilItsMemberCouldReconnect() {
         disturb(Action.ISOLATE, 1, 0, 90, 11);
         disturb(Action.ISOLATE, 1, 0, 100, 25);
