@@ -164,6 +164,36 @@ class WrongSecretTest {
         });
     }
 
+    /** Debian resolves the machine's own name to that address. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOnlySeedNodeIsHeldIfItsSeedLeadsToItsLoopback(boolean isWildcard) {
+        run(cluster -> {
+            Member seed = cluster.formAroundOneSeed("a", true);
+            cluster.stop(seed);
+            cluster.shared
+                    .setSeedNodes(List.of("127.0.1.1:7280"))
+                    .setListenAddress(isWildcard ? "0.0.0.0:7280" : seed.host().gossipAddress());
+            Member wrong = seed.host().start(cluster.options("b"));
+
+            cluster.assertHeldAfter(130, List.of(wrong));
+
+            cluster.stop(wrong);
+            cluster.assertReadyWithData(seed.host().start(cluster.options("a")));
+        });
+    }
+
+    @Test
+    void aPodWithItsOwnAddressAsTheOnlySeedIsHeld() {
+        run(cluster -> {
+            Member seed = cluster.formAroundOneSeed("a", false);
+            cluster.stop(seed);
+            Host pod = seed.host().setVariable("KUBERNETES_SERVICE_HOST", "192.0.2.250");
+
+            cluster.assertHeldAfter(130, List.of(pod.start(cluster.options("b"))));
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theOnlySeedNodeHasTheSessionsWhenItsRestartCompletesBesideAMemberWithAWrongSecret(boolean crashes) {

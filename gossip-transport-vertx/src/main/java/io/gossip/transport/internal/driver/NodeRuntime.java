@@ -96,7 +96,7 @@ public final class NodeRuntime {
         neighbours = new LocalNeighbours(addresses.localRange(), this::options, logger);
         boolean isInPod =
                 !Environment.of(context.vertx()).settings().kubernetesHost().isEmpty();
-        seeds = new NodeSeeds(driver, refresher, neighbours, this::options, isInPod, logger);
+        seeds = new NodeSeeds(driver, refresher, neighbours, this::options, socket.address(), isInPod, logger);
         liveness = new Liveness(context, driver, peerPort, this::options, jitter, logger);
         rounds = new Rounds(context, driver, liveness.prober(), persistence, health, this::options, jitter);
         reloader = new Reloader(options, Environment.of(context.vertx()), driver, socket, liveness, rounds, seeds);

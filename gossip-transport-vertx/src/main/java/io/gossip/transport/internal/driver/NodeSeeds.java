@@ -28,11 +28,13 @@ public final class NodeSeeds {
     private final LocalNeighbours neighbours;
     private final Supplier<GossipNodeOptions> options;
     private final SecretMismatches mismatches;
+    private final GossipAddress listen;
+    private final boolean isInPod;
     private final Logger logger;
     private volatile boolean hasLookedUp;
     private boolean isOnlySeed;
 
-    /** Whether the seeds have listed another node, or are a pod's. A lone pod may have an address that another cluster still contacts. */
+    /** Whether the seeds have listed another node, or a pod looks them up. A lone pod may have an address that another cluster still contacts. */
     private boolean mayListOthers;
 
     NodeSeeds(
@@ -40,6 +42,7 @@ public final class NodeSeeds {
             PeriodicSeedRefresher refresher,
             LocalNeighbours neighbours,
             Supplier<GossipNodeOptions> options,
+            GossipAddress listen,
             boolean isInPod,
             Logger logger) {
         this.driver = driver;
@@ -47,7 +50,8 @@ public final class NodeSeeds {
         this.neighbours = neighbours;
         this.options = options;
         this.mismatches = new SecretMismatches(driver.nanoTime());
-        this.mayListOthers = isInPod;
+        this.listen = listen;
+        this.isInPod = isInPod;
         this.logger = logger;
     }
 
@@ -63,12 +67,26 @@ public final class NodeSeeds {
     }
 
     private void resolved(Set<GossipAddress> addresses) {
-        GossipAddress own = driver.engine().config().self().gossipAddress();
-        mayListOthers |= options.get().hasSeeds() && !addresses.stream().allMatch(own::equals);
-        isOnlySeed = !mayListOthers
-                && addresses.stream().map(AddressSelectionRules::ip).anyMatch(ip -> !ip.isLoopbackAddress());
+        mayListOthers |=
+                options.get().hasSeeds() && (isInPod || !addresses.stream().allMatch(this::isOwn));
+        isOnlySeed = !mayListOthers && !addresses.isEmpty() && !isLoopback(advertised());
         mismatches.setSeeds(addresses);
         driver.handle(new Input.SeedNodesResolved(addresses));
+    }
+
+    /** Some systems resolve their own name to the loopback, where this node need not listen. */
+    private boolean isOwn(GossipAddress seed) {
+        return seed.equals(advertised())
+                || seed.equals(listen)
+                || (isLoopback(seed) && !isLoopback(listen) && seed.port() == listen.port());
+    }
+
+    private GossipAddress advertised() {
+        return driver.engine().config().self().gossipAddress();
+    }
+
+    private static boolean isLoopback(GossipAddress address) {
+        return AddressSelectionRules.ip(address).isLoopbackAddress();
     }
 
     /** Warns that no seed responds, because a mistyped seed address has no other symptom. A cluster manager warns itself. */
