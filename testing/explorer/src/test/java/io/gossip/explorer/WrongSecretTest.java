@@ -14,6 +14,7 @@ import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.StartHold;
+import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import java.io.IOException;
@@ -180,6 +181,41 @@ class WrongSecretTest {
 
             cluster.stop(wrong);
             cluster.assertReadyWithData(seed.host().start(cluster.options("a")));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOnlySeedNodeIsHeldIfItHasNoSeedOrItsSeedHasBothIpVersions(boolean hasSeed) {
+        run(cluster -> {
+            Member seed = cluster.formAroundOneSeed("a", false);
+            cluster.stop(seed);
+            String address = seed.host().gossipAddress();
+            cluster.shared.setSeedNodes(List.of()).setListenAddress(address);
+            if (hasSeed) {
+                cluster.shared.setSeedSource(vertx -> Future.succeededFuture(List.of(address, "[2001:db8::1]:7280")));
+            }
+            Member wrong = seed.host().start(cluster.options("b"));
+
+            cluster.assertHeldAfter(130, List.of(wrong));
+
+            cluster.stop(wrong);
+            cluster.assertReadyWithData(seed.host().start(cluster.options("a")));
+        });
+    }
+
+    @Test
+    void aSeedNodeWithoutSeedsHasTheSessionsWhenItsRestartCompletes() {
+        run(cluster -> {
+            Member seed = cluster.formAroundOneSeed("a", false);
+            cluster.stop(seed);
+            cluster.simulation.sleep(ofSeconds(90));
+            cluster.shared.setSeedNodes(List.of()).setListenAddress(seed.host().gossipAddress());
+            Member restarted = seed.host().start(cluster.options("a"));
+
+            cluster.simulation.await(restarted.ready());
+
+            assertThat(cluster.sessions(restarted)).isEqualTo(1);
         });
     }
 

@@ -106,22 +106,9 @@ public final class SeedProbe {
         refused.addAll(finishPortTests());
         refused.retainAll(unanswered);
         return unanswered.stream()
-                .filter(seed -> !isOtherVersion(seed))
+                .filter(seed -> !NodeInternals.of(node).isOtherVersion(seed))
                 .filter(seed -> !ip(seed).isLoopbackAddress() && !refused.contains(seed))
                 .toList();
-    }
-
-    /**
-     * {@return whether a seed address has the other IP version, and its name also lists this member's} Such a name lists each member
-     * twice, and a member may listen on only one version.
-     */
-    public boolean isOtherVersion(GossipAddress seed) {
-        int ownLength = node.self().gossipAddress().ip().length;
-        return seed.ip().length != ownLength
-                && NodeInternals.of(node).seedAnswers().stream()
-                        .filter(answer -> answer.contains(seed))
-                        .flatMap(List::stream)
-                        .anyMatch(address -> address.ip().length == ownLength);
     }
 
     /** {@return the tested seed nodes whose ports are closed} */

@@ -82,7 +82,7 @@ final class SeedWatch {
                     MemberTable members = NodeInternals.of(node).members();
                     probe.contactSilent(access.seedAddresses().stream()
                             .filter(seed -> members.at(seed).findAny().isEmpty())
-                            .filter(seed -> !probe.isOtherVersion(seed))
+                            .filter(seed -> !NodeInternals.of(node).isOtherVersion(seed))
                             .toList());
                     searchNewcomers(context);
                     return true;

@@ -95,7 +95,8 @@ final class SeedCheck {
 
     private List<GossipAddress> awaited() {
         return unanswered().stream()
-                .filter(seed -> !ruledOut.contains(seed) && !probe.isOtherVersion(seed))
+                .filter(seed ->
+                        !ruledOut.contains(seed) && !NodeInternals.of(node).isOtherVersion(seed))
                 .toList();
     }
 

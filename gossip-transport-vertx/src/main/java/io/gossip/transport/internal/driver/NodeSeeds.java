@@ -58,6 +58,7 @@ public final class NodeSeeds {
     /** Starts the lookups. {@code afterFirst} runs when the first one has ended, successfully or not. */
     void begin(boolean isClusterManager, Runnable afterFirst) {
         driver.after(ALONE_WARNING_MILLIS, () -> warnIfAlone(isClusterManager));
+        classify(Set.of());
         refresher.onLookup(
                 (all, confirmed) -> driver.step(nowNanos -> driver.engine().seedsLookedUp(all, confirmed, nowNanos)));
         refresher.start(this::resolved).onComplete(lookedUp -> {
@@ -67,11 +68,31 @@ public final class NodeSeeds {
     }
 
     private void resolved(Set<GossipAddress> addresses) {
-        mayListOthers |=
-                options.get().hasSeeds() && (isInPod || !addresses.stream().allMatch(this::isOwn));
-        isOnlySeed = !mayListOthers && !addresses.isEmpty() && !isLoopback(advertised());
+        classify(addresses);
         mismatches.setSeeds(addresses);
         driver.handle(new Input.SeedNodesResolved(addresses));
+    }
+
+    /** A node without seeds counts as the only seed node, because the first member of a cluster often has none. */
+    private void classify(Set<GossipAddress> addresses) {
+        boolean hasSeeds = options.get().hasSeeds();
+        mayListOthers |=
+                hasSeeds && (isInPod || !addresses.stream().allMatch(seed -> isOwn(seed) || isOtherVersion(seed)));
+        boolean lacksAddresses = hasSeeds && addresses.isEmpty();
+        isOnlySeed = !mayListOthers && !lacksAddresses && !isLoopback(advertised());
+    }
+
+    /**
+     * {@return whether a seed address has the other IP version, and its name also lists this node's} Such a name lists each member
+     * twice, and a member may listen on only one version.
+     */
+    public boolean isOtherVersion(GossipAddress seed) {
+        boolean isIpv6 = advertised().isIpv6();
+        return seed.isIpv6() != isIpv6
+                && refresher.answers().stream()
+                        .filter(answer -> answer.contains(seed))
+                        .flatMap(List::stream)
+                        .anyMatch(address -> address.isIpv6() == isIpv6);
     }
 
     /** Some systems resolve their own name to the loopback, where this node need not listen. */
@@ -150,7 +171,7 @@ public final class NodeSeeds {
         return refresher;
     }
 
-    /** {@return whether the seeds have led only to this node, on a network} It then cannot ask anybody for its cluster, and must be found. */
+    /** {@return whether this node is on a network, and no seed has led it to another} It then cannot ask anybody for its cluster, and must be found. */
     public boolean isOnlySeed() {
         return isOnlySeed;
     }

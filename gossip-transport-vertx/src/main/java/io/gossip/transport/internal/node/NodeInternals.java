@@ -199,7 +199,12 @@ public final class NodeInternals {
         return seeds().withOtherSecret();
     }
 
-    /** Returns whether the seeds lead only to this node, on a network. Call it on the node's context. */
+    /** Returns whether a seed address is the second one of a member, in the other IP version. Call it on the node's context. */
+    public boolean isOtherVersion(GossipAddress seed) {
+        return seeds().isOtherVersion(seed);
+    }
+
+    /** Returns whether this node is on a network, and has no seeds or only itself. Call it on the node's context. */
     public boolean isOnlySeed() {
         return seeds().isOnlySeed();
     }
