@@ -219,12 +219,13 @@ class LeaveTest {
             simulation.sleep(ofSeconds(10));
             simulation.await(seed.stop());
             simulation.await(logIn(other, "bob"));
-            // Without seeds of its own, it does not wait to be found.
+            Fault partition = simulation.network().partition(List.of(seedHost));
             Member restarted = seedHost.start(new GossipNodeOptions().setListenAddress(seedHost.gossipAddress()));
             simulation.await(restarted.ready());
             simulation.await(logIn(restarted));
             assertThat(simulation.await(sessions(restarted))).isOne();
 
+            partition.end();
             simulation.await(other.stop());
 
             assertThat(simulation.await(sessions(restarted))).isEqualTo(2);

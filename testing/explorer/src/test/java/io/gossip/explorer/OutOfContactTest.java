@@ -112,7 +112,7 @@ class OutOfContactTest {
         });
     }
 
-    /** A known limit: a seed node without seeds of its own does not wait to be found. */
+    /** A known limit: the only seed node waits only 3 s to be found. */
     @Test
     void aClearAtASeedNodeThatHasNotBeenFoundYetLeavesTheEntriesOfOthers() {
         Simulation.run(1, simulation -> {
@@ -120,13 +120,16 @@ class OutOfContactTest {
             Member former = cluster(simulation, 2, options).get(0);
             former.stop();
             simulation.sleep(ofMillis(5_500));
+            Fault partition = simulation.network().partition(List.of(former.host()));
             Member seed = former.host()
                     .start(new GossipNodeOptions()
                             .setListenAddress(former.host().gossipAddress()));
             simulation.await(seed.ready());
             assertThat(seed.manager().getNodes()).hasSize(1);
 
-            simulation.await(call(seed, AsyncMap::clear));
+            Future<Void> cleared = call(seed, AsyncMap::clear);
+            partition.end();
+            simulation.await(cleared);
             simulation.sleep(ofSeconds(5));
 
             Future<String> read = call(seed, map -> map.get("session"));
