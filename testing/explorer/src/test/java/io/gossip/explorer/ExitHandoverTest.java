@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.internal.lifecycle.ExitHandover;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Lock;
@@ -173,6 +174,39 @@ class ExitHandoverTest {
 
             assertThat(fleet.size(fleet.data.get(1), Fleet.SESSIONS)).isOne();
             fleet.put(exiting, Fleet.SESSIONS, "bob");
+        });
+    }
+
+    @ParameterizedTest(name = "it leaves instead of exiting: {0}")
+    @ValueSource(booleans = {true, false})
+    void writesThatWaitForAMajorityDoNotFailTheHandover(boolean leaves) {
+        Fleet.run(1, fleet -> {
+            fleet.options.setExpectedMembers(null);
+            fleet.start(5, 0);
+            Member leaving = fleet.data.get(0);
+            Member heir = fleet.data.get(1);
+            fleet.put(leaving, Fleet.SESSIONS, "alice");
+            Fault partition = fleet.simulation.network().partition(List.of(leaving.host(), heir.host()));
+            fleet.simulation.sleep(ofSeconds(2));
+            List<Future<Void>> writes = new ArrayList<>();
+            fleet.at(
+                    leaving,
+                    vertx -> vertx.sharedData()
+                            .getAsyncMap(Fleet.SESSIONS)
+                            .map(map -> vertx.setPeriodic(500, tick -> writes.add(map.put("bob", "")))));
+            fleet.simulation.sleep(ofSeconds(1));
+
+            if (leaves) {
+                fleet.at(leaving, vertx -> Future.future(leaving.manager()::leave));
+            } else {
+                drain(fleet, List.of(leaving), 10);
+            }
+            leaving.kill();
+
+            assertThat(fleet.simulation.timeline().toString()).doesNotContain("may be lost");
+            assertThat(writes).isNotEmpty().noneMatch(Future::succeeded);
+            partition.end();
+            assertThat(fleet.size(heir, Fleet.SESSIONS)).isOne();
         });
     }
 

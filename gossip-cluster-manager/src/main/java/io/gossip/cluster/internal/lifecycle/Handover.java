@@ -18,6 +18,12 @@ final class Handover {
     /** An heir confirms only when no write is pending, so a writer that never stops is rejected after this time. */
     private static final long WRITE_GRACE_MILLIS = 5_000;
 
+    /**
+     * The wait for operations that wait for a catch-up, which is as long as those of a closing member last. Without a majority, there may
+     * always be some. They have had no effect, so they must not keep the entries from an heir.
+     */
+    private static final long CATCH_UP_MILLIS = 8_000;
+
     /** The wait without progress once the leave is overdue. A member that responds confirms sooner. */
     private static final long OVERTIME_MILLIS = 3_000;
 
@@ -65,6 +71,11 @@ final class Handover {
 
     State state() {
         return state;
+    }
+
+    /** {@return whether a catch-up still delays the offer of the entries} */
+    boolean awaitsCatchUp(long nowMillis) {
+        return nowMillis - leaveStartMillis <= CATCH_UP_MILLIS;
     }
 
     /** Must be called until the answer is no longer to wait. */

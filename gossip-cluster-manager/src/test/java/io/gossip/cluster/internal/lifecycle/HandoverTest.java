@@ -71,6 +71,14 @@ class HandoverTest {
     }
 
     @Test
+    void waitsForACatchUpDuringTheFirstEightSecondsOfTheLeave() {
+        Handover afterVote = new Handover(0, 6_000);
+
+        assertThat(afterVote.awaitsCatchUp(8_000)).isTrue();
+        assertThat(afterVote.awaitsCatchUp(8_001)).isFalse();
+    }
+
+    @Test
     void staysSealedAfterAPauseAndFailsWithTheReasonOfItsWait() {
         step("entries candidate", 6_000);
         step("entries candidate paused", 7_000);
