@@ -109,6 +109,23 @@ class FirstViewTest {
         });
     }
 
+    @Test
+    void aMemberWhoseOnlySeedIsItselfInBothIpVersionsRunsAlone() {
+        OfferCluster.run(cluster -> {
+            Host host = cluster.host();
+            GossipOptions options = cluster.options(host);
+            options.getNode()
+                    .setSeedNodes(List.of())
+                    .setSeedSource(
+                            vertx -> Future.succeededFuture(List.of(host.gossipAddress(), "[2001:db8::1]:7280")));
+            Member member = cluster.start(host.startVertx(), options);
+
+            cluster.simulation.sleep(Duration.ofSeconds(10));
+
+            assertThat(isReady(cluster, member)).isTrue();
+        });
+    }
+
     /** Debian resolves the name of the machine to that seed. */
     private static GossipOptions withLoopbackSeed(OfferCluster cluster, Host host) {
         GossipOptions options = cluster.options(host);

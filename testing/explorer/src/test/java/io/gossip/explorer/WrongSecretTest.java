@@ -205,6 +205,21 @@ class WrongSecretTest {
     }
 
     @Test
+    void theOnlySeedNodeIsHeldIfASlowSeedSourceListsItInBothIpVersions() {
+        run(cluster -> {
+            Member seed = cluster.formAroundOneSeed("a", false);
+            cluster.stop(seed);
+            List<String> addresses = List.of(seed.host().gossipAddress(), "[2001:db8::1]:7280");
+            cluster.shared
+                    .setSeedNodes(List.of())
+                    .setListenAddress(addresses.get(0))
+                    .setSeedSource(vertx -> vertx.timer(12_000).map(addresses));
+
+            cluster.assertHeldAfter(130, List.of(seed.host().start(cluster.options("b"))));
+        });
+    }
+
+    @Test
     void aSeedNodeWithoutSeedsHasTheSessionsWhenItsRestartCompletes() {
         run(cluster -> {
             Member seed = cluster.formAroundOneSeed("a", false);

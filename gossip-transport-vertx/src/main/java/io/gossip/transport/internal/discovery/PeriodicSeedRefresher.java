@@ -20,6 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -261,6 +262,13 @@ public final class PeriodicSeedRefresher {
                     seedPoller.isFailing() ? List.of() : List.copyOf(addressesOf(seed -> !configured.contains(seed))));
         }
         return answers;
+    }
+
+    /** {@return the last addresses of the names, and of the source, that list this one} They outlast a failed or overdue lookup. */
+    public Stream<GossipAddress> listedWith(GossipAddress address) {
+        return Stream.concat(known.values().stream(), Stream.of(addressesOf(seed -> !configured.contains(seed))))
+                .filter(addresses -> addresses.contains(address))
+                .flatMap(Set::stream);
     }
 
     public SeedLookups lookups() {

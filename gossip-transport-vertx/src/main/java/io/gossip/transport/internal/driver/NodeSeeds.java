@@ -88,11 +88,7 @@ public final class NodeSeeds {
      */
     public boolean isOtherVersion(GossipAddress seed) {
         boolean isIpv6 = advertised().isIpv6();
-        return seed.isIpv6() != isIpv6
-                && refresher.answers().stream()
-                        .filter(answer -> answer.contains(seed))
-                        .flatMap(List::stream)
-                        .anyMatch(address -> address.isIpv6() == isIpv6);
+        return seed.isIpv6() != isIpv6 && refresher.listedWith(seed).anyMatch(address -> address.isIpv6() == isIpv6);
     }
 
     /** Some systems resolve their own name to the loopback, where this node need not listen. */
