@@ -19,10 +19,13 @@ final class Handover {
     private static final long WRITE_GRACE_MILLIS = 5_000;
 
     /**
-     * The wait for operations that wait for a catch-up, which is as long as those of a closing member last. Without a majority, there may
-     * always be some. They have had no effect, so they must not keep the entries from an heir.
+     * How long a leave waits for operations that need a catch-up. Without a majority, there may always be some. They have had no effect,
+     * so they must not keep the entries from an heir.
      */
     private static final long CATCH_UP_MILLIS = 8_000;
+
+    /** What remains of that wait if the Raft vote has used it up. It suffices for a majority that responds. */
+    private static final long MIN_CATCH_UP_MILLIS = 1_000;
 
     /** The wait without progress once the leave is overdue. A member that responds confirms sooner. */
     private static final long OVERTIME_MILLIS = 3_000;
@@ -75,7 +78,7 @@ final class Handover {
 
     /** {@return whether a catch-up still delays the offer of the entries} */
     boolean awaitsCatchUp(long nowMillis) {
-        return nowMillis - leaveStartMillis <= CATCH_UP_MILLIS;
+        return nowMillis - leaveStartMillis <= CATCH_UP_MILLIS || nowMillis - startMillis <= MIN_CATCH_UP_MILLIS;
     }
 
     /** Must be called until the answer is no longer to wait. */

@@ -70,12 +70,13 @@ class HandoverTest {
         assertThat(afterVote.state()).isEqualTo(state);
     }
 
-    @Test
-    void waitsForACatchUpDuringTheFirstEightSecondsOfTheLeave() {
-        Handover afterVote = new Handover(0, 6_000);
+    @ParameterizedTest
+    @CsvSource({"0, 8000", "6000, 8000", "25000, 26000"})
+    void limitsItsWaitForACatchUp(long voteMillis, long untilMillis) {
+        Handover afterVote = new Handover(0, voteMillis);
 
-        assertThat(afterVote.awaitsCatchUp(8_000)).isTrue();
-        assertThat(afterVote.awaitsCatchUp(8_001)).isFalse();
+        assertThat(afterVote.awaitsCatchUp(untilMillis)).isTrue();
+        assertThat(afterVote.awaitsCatchUp(untilMillis + 1)).isFalse();
     }
 
     @Test
