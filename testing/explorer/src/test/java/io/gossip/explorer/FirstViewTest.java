@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member claims before it has a complete view of the cluster. */
 @Tag("slow")
@@ -109,20 +110,20 @@ class FirstViewTest {
         });
     }
 
-    @Test
-    void aMemberWhoseOnlySeedIsItselfInBothIpVersionsRunsAlone() {
+    @ParameterizedTest(name = "the seeds list a third address: {0}")
+    @ValueSource(booleans = {true, false})
+    void aMemberRunsAloneIfItsSeedsListOnlyItselfInBothIpVersions(boolean listsThird) {
         OfferCluster.run(cluster -> {
             Host host = cluster.host();
+            List<String> seeds = List.of(host.gossipAddress(), "[2001:db8::1]:7280", "[2001:db8::2]:7280")
+                    .subList(0, listsThird ? 3 : 2);
             GossipOptions options = cluster.options(host);
-            options.getNode()
-                    .setSeedNodes(List.of())
-                    .setSeedSource(
-                            vertx -> Future.succeededFuture(List.of(host.gossipAddress(), "[2001:db8::1]:7280")));
+            options.getNode().setSeedNodes(List.of()).setSeedSource(vertx -> Future.succeededFuture(seeds));
             Member member = cluster.start(host.startVertx(), options);
 
             cluster.simulation.sleep(Duration.ofSeconds(10));
 
-            assertThat(isReady(cluster, member)).isTrue();
+            assertThat(isReady(cluster, member)).isEqualTo(!listsThird);
         });
     }
 
