@@ -6,4 +6,4 @@ configMapGenerator:
   - {name: shop-settings, envs: [settings.env]}  # a change starts a rolling update
 images:
   - {name: shop, newName: registry.example/shop, newTag: "1"}
-  - {name: gossip, newName: registry.example/gossip, newTag: 0.10.0}
+  - {name: gossip, newName: registry.example/gossip, newTag: 0.11.0-SNAPSHOT}

@@ -17,4 +17,4 @@ labels:
     includeTemplates: true
 images:
   - name: gossip
-    newTag: 0.10.0
+    newTag: 0.11.0-SNAPSHOT
