@@ -5,23 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gossip.config.internal.key.ConfigKey;
 import io.gossip.transport.internal.option.Settings;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConfigCommandTest {
-    private static final List<ConfigKey> LISTED_KEYS = Settings.OF_PROGRAM.all().stream()
-            .filter(key -> !key.isDeprecated())
-            .toList();
-
     @TempDir
     Path directory = Path.of("unset");
 
@@ -36,7 +30,7 @@ final class ConfigCommandTest {
             CommandResult run = CommandResult.of(asked);
             assertThat(run.status()).isZero();
             assertThat(run.out().lines())
-                    .hasSameSizeAs(LISTED_KEYS)
+                    .hasSameSizeAs(Settings.OF_PROGRAM.all())
                     .anyMatch(line -> line.matches("fanout +5 +.*gossip\\.yaml:2"))
                     .anyMatch(line -> line.matches("set +a=1 +--set"))
                     .anyMatch(line -> line.matches("protocol +auto +default"));
@@ -52,7 +46,7 @@ final class ConfigCommandTest {
                         .out())
                 .path("settings");
 
-        assertThat(settings).hasSameSizeAs(LISTED_KEYS);
+        assertThat(settings).hasSameSizeAs(Settings.OF_PROGRAM.all());
         assertThat(settings)
                 .filteredOn(one -> one.path("key").asText().equals("fanout"))
                 .singleElement()

@@ -112,22 +112,21 @@ class ServiceClientIT {
 
     static Stream<Arguments> combinations() {
         return Stream.of(HttpVersion.HTTP_1_1, HttpVersion.HTTP_2)
-                .flatMap(version -> IntStream.range(0, 8)
-                        .mapToObj(bits -> Arguments.of(version, (bits & 1) != 0, (bits & 2) != 0, (bits & 4) != 0)));
+                .flatMap(version -> IntStream.range(0, 4)
+                        .mapToObj(bits -> Arguments.of(version, (bits & 1) != 0, (bits & 2) != 0)));
     }
 
     @ParameterizedTest
     @MethodSource("combinations")
-    void everyLibraryReachesARouterBesideAProviderThatRefuses(
-            HttpVersion version, boolean tls, boolean named, boolean balanced) {
+    void everyLibraryReachesARouterBesideAProviderThatRefuses(HttpVersion version, boolean tls, boolean named) {
         int port = serve(tls);
         offer(port, new OfferOptions());
         offer(FreePorts.next(), new OfferOptions());
         HttpClientOptions options = trusting().setProtocolVersion(version).setSsl(tls);
-        HttpClient client = client(balanced, "orders", named ? options.setDefaultHost(NAME) : options);
+        HttpClient client = client("orders", named ? options.setDefaultHost(NAME) : options);
         WebClient web = WebClient.wrap(client);
         String expected =
-                version + " " + (balanced && !named && !tls ? "orders" : (named ? NAME : LOOPBACK) + ":" + port);
+                version + " " + (!named && !tls ? "orders" : (named ? NAME : LOOPBACK) + ":" + port);
 
         assertThat(get(client, request("/"))).isEqualTo(expected);
         assertThat(get(client, request("/moved").setFollowRedirects(true))).isEqualTo(expected);
@@ -160,8 +159,8 @@ class ServiceClientIT {
         assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null, "no IPv6 loopback");
         int port = serve(tls, "::1");
         offer(port, new OfferOptions().setHost("::1").setTls(tls));
-        HttpClient client = client(false, "orders", trusting().setProtocolVersion(version));
-        String expected = version + " [::1]:" + port;
+        HttpClient client = client("orders", trusting().setProtocolVersion(version));
+        String expected = version + (tls ? " [::1]:" + port : " orders");
 
         assertThat(get(client, request("/"))).isEqualTo(expected);
         assertThat(body(() ->
@@ -173,7 +172,7 @@ class ServiceClientIT {
     void anOfferThatIsMarkedAsTlsIsNeverCalledInPlaintext() {
         int port = serve(true);
         offer(port, new OfferOptions().setTls(true));
-        WebClient web = WebClient.wrap(client(true, "orders", trusting()));
+        WebClient web = WebClient.wrap(client("orders", trusting()));
 
         assertThat(body(() -> web.get("/").timeout(TIMEOUT).send())).endsWith(":" + port);
     }
@@ -226,7 +225,7 @@ class ServiceClientIT {
         int provider = serve(false);
         int other = serve(false);
         offer(provider, new OfferOptions());
-        HttpClient client = client(false, "orders", new HttpClientOptions());
+        HttpClient client = client("orders", new HttpClientOptions());
         WebClient web = WebClient.wrap(client);
 
         assertThat(body(() -> web.get(other, "localhost", "/").send())).endsWith("localhost:" + other);
@@ -242,22 +241,22 @@ class ServiceClientIT {
         offer(port, new OfferOptions());
         HttpClientOptions shared = new HttpClientOptions().setShared(true).setDefaultPort(serve(false));
         keep(vertx.createHttpClient(shared));
-        WebClient web = WebClient.wrap(client(false, "orders", shared));
+        WebClient web = WebClient.wrap(client("orders", shared));
 
-        assertThat(body(() -> web.get("/").timeout(TIMEOUT).send())).endsWith(":" + port);
+        assertThat(body(() -> web.get("/port").timeout(TIMEOUT).send())).isEqualTo("" + port);
     }
 
     @Test
     void aBadRequestFailsAloneAndAtOnce() {
         int port = serve(false);
         offer(port, new OfferOptions());
-        HttpClient client = client(false, "orders", new HttpClientOptions());
+        HttpClient client = client("orders", new HttpClientOptions());
 
         for (int i = 0; i < 6; i++) {
             assertThat(Waiting.failure(client.request(request("/").setURI(null))))
                     .isInstanceOf(NullPointerException.class);
         }
-        assertThat(get(client, request("/"))).endsWith(":" + port);
+        assertThat(get(client, request("/port"))).isEqualTo("" + port);
     }
 
     @ParameterizedTest
@@ -266,16 +265,15 @@ class ServiceClientIT {
         assertThatIllegalArgumentException().isThrownBy(() -> services.balancedClient(name));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aSharedCacheKeepsServicesApart(boolean balanced) {
+    @Test
+    void aSharedCacheKeepsServicesApart() {
         int orders = serve(false);
         int stock = serve(false);
         offer(orders, new OfferOptions());
         Waiting.result(services.offer("stock", stock));
         CacheStore store = CacheStore.localStore();
-        WebClient first = CachingWebClient.create(WebClient.wrap(client(balanced, "orders", trusting())), store);
-        WebClient second = CachingWebClient.create(WebClient.wrap(client(balanced, "stock", trusting())), store);
+        WebClient first = CachingWebClient.create(WebClient.wrap(client("orders", trusting())), store);
+        WebClient second = CachingWebClient.create(WebClient.wrap(client("stock", trusting())), store);
 
         for (int i = 0; i < 2; i++) {
             assertThat(body(() -> first.get("/port").timeout(TIMEOUT).send())).isEqualTo("" + orders);
@@ -298,7 +296,7 @@ class ServiceClientIT {
         int provider = FreePorts.next();
         offer(provider, new OfferOptions());
         ProxyOptions proxy = new ProxyOptions().setHost(LOOPBACK).setPort(serve(false));
-        HttpClient client = client(true, "orders", new HttpClientOptions().setProxyOptions(proxy));
+        HttpClient client = client("orders", new HttpClientOptions().setProxyOptions(proxy));
 
         assertThat(get(client, request("/"))).endsWith(LOOPBACK + ":" + provider);
     }
@@ -309,9 +307,7 @@ class ServiceClientIT {
             int healthy = serve(false);
             offer(healthy, new OfferOptions());
             offer(silent.getLocalPort(), new OfferOptions());
-            HttpClient client = client(
-                    true,
-                    "orders",
+            HttpClient client = client("orders",
                     new HttpClientOptions()
                             .setProtocolVersion(HttpVersion.HTTP_2)
                             .setHttp2ClearTextUpgrade(false));
@@ -348,7 +344,7 @@ class ServiceClientIT {
         HttpServer hung = Waiting.result(
                 vertx.createHttpServer().requestHandler(request -> {}).listen(0, LOOPBACK));
         offer(hung.actualPort(), new OfferOptions());
-        HttpClient client = client(true, "orders", new HttpClientOptions());
+        HttpClient client = client("orders", new HttpClientOptions());
         List<WeakReference<HttpConnection>> connections = new CopyOnWriteArrayList<>();
 
         // A wait of this length counts against the provider.
@@ -424,7 +420,7 @@ class ServiceClientIT {
     @CsvSource({"EVENT_LOOP", "WORKER"})
     void verticlesShareAClientAndStayOnTheirContexts(ThreadingModel model) {
         offer(serve(false), new OfferOptions());
-        HttpClient client = client(true, "orders", new HttpClientOptions());
+        HttpClient client = client("orders", new HttpClientOptions());
         AtomicInteger onOwnContext = new AtomicInteger();
 
         Waiting.result(vertx.deployVerticle(
@@ -443,7 +439,7 @@ class ServiceClientIT {
     @Test
     void isClosedWithItsVerticle() {
         String deployment = Waiting.result(vertx.deployVerticle(
-                context -> Future.succeededFuture(client(true, "orders", new HttpClientOptions()))));
+                context -> Future.succeededFuture(client("orders", new HttpClientOptions()))));
         Future<HttpClientRequest> waiting = clients.get(0).request(request("/").setTimeout(Long.MAX_VALUE));
 
         Waiting.result(vertx.undeploy(deployment));
@@ -455,7 +451,7 @@ class ServiceClientIT {
 
     @Test
     void aShutdownLetsTheCallOfAWebClientFinish() {
-        HttpClient client = client(true, "orders", new HttpClientOptions());
+        HttpClient client = client("orders", new HttpClientOptions());
         HttpServer server = Waiting.result(vertx.createHttpServer()
                 .requestHandler(request -> {
                     client.shutdown(1, TimeUnit.HOURS);
@@ -509,9 +505,8 @@ class ServiceClientIT {
         return new HttpClientOptions().setUseAlpn(true).setTrustOptions(certificate);
     }
 
-    @SuppressWarnings("removal") // The other Host header must work until httpClient is removed.
-    private HttpClient client(boolean balanced, String name, HttpClientOptions options) {
-        return keep(balanced ? services.balancedClient(name, options) : services.httpClient(name, options));
+    private HttpClient client(String name, HttpClientOptions options) {
+        return keep(services.balancedClient(name, options));
     }
 
     private HttpClient keep(HttpClient client) {

@@ -34,8 +34,7 @@ final class EffectiveConfigFormatterTest {
                 LayeredConfiguration.layered(keys, List.of(List.of(seeds), List.of(interval)));
 
         assertThat(EffectiveConfigFormatter.lines(configuration))
-                .hasSameSizeAs(
-                        keys.all().stream().filter(key -> !key.isDeprecated()).toList())
+                .hasSameSizeAs(keys.all())
                 .anyMatch(line -> line.matches("seed +a:1, b:2 +f\\.yaml:1"))
                 .anyMatch(line -> line.matches("gossip-interval +see interval-ms +default"))
                 .anyMatch(line -> line.matches("phi-threshold +8\\.0 +default"));

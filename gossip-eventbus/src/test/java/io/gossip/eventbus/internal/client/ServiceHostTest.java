@@ -45,6 +45,6 @@ class ServiceHostTest {
     }
 
     private static String host(String service, Selection selection) {
-        return ServiceHost.of(new HttpClientOptions(), service, selection, true).name();
+        return ServiceHost.of(new HttpClientOptions(), service, selection).name();
     }
 }

@@ -211,7 +211,7 @@ class PeerPortConnectionManagerTest {
             socket.closeHandler(closed -> events.add("closed"));
             socket.handler(answer -> socket.write(Buffer.buffer().appendInt(BestEffortPeerChannel.MAX_BYTES + 1)));
             socket.write(Buffer.buffer(
-                    ByteBufUtil.getBytes(PeerIdentityFrame.write(PeerIdentityFrame.Purpose.CHANNEL, caller))));
+                    ByteBufUtil.getBytes(PeerIdentityFrame.write(PeerIdentityFrame.Purpose.ACKNOWLEDGED_CHANNEL, caller))));
             assertThat(take(events)).isEqualTo("closed");
         }
 
