@@ -113,14 +113,15 @@ class ConfirmationOrderTest {
         @Override
         public Future<Void> send(byte[] datagram, GossipAddress target) {
             if (codec.decode(datagram) instanceof Envelope envelope) {
-                if (envelope.message() instanceof Message.Ack ack) {
-                    ack.delta().nodeDeltas().stream()
-                            .filter(delta -> delta.identity().equals(writer))
-                            .forEach(delta -> receipts.add(new Confirmation(delta.maxVersion(), handledVersion.get())));
-                } else if (envelope.message() instanceof Message.Syn syn) {
-                    recordDigest(syn.digest());
-                } else if (envelope.message() instanceof Message.SynAck synAck) {
-                    recordDigest(synAck.digest());
+                switch (envelope.message()) {
+                    case Message.Ack ack ->
+                        ack.delta().nodeDeltas().stream()
+                                .filter(delta -> delta.identity().equals(writer))
+                                .forEach(delta ->
+                                        receipts.add(new Confirmation(delta.maxVersion(), handledVersion.get())));
+                    case Message.Syn syn -> recordDigest(syn.digest());
+                    case Message.SynAck synAck -> recordDigest(synAck.digest());
+                    case Message.BadCluster _ -> {}
                 }
             }
             return super.send(datagram, target);

@@ -18,32 +18,30 @@ final class MemberRecordJsonCodec {
     private MemberRecordJsonCodec() {}
 
     static JsonObject write(MemberRecord record) {
-        if (record instanceof MemberRecord.OwnedBy owned) {
-            return new JsonObject()
-                    .put("node", owned.owner().nodeId())
-                    .put("cluster", owned.owner().clusterId());
-        }
-        if (record instanceof MemberRecord.GenerationUsed used) {
-            return new JsonObject().put("generation", Long.toUnsignedString(used.generation()));
-        }
-        if (record instanceof MemberRecord.KeySet set) {
-            return write(set.key());
-        }
-        if (record instanceof MemberRecord.KeyGone gone) {
-            return new JsonObject().put("delete", gone.key());
-        }
-        if (record instanceof MemberRecord.Configured configured) {
-            JsonObject keyValues = new JsonObject();
-            configured.keyValues().forEach(keyValues::put);
-            return new JsonObject().put("configured", keyValues);
-        }
-        if (record instanceof MemberRecord.PeersKnown known) {
-            JsonArray peers = new JsonArray();
-            known.peers().forEach(peer -> peers.add(write(peer)));
-            return new JsonObject().put("peers", peers);
-        }
-        // OnlyKeys never gets here, because the store expands it into single deletions.
-        throw new AssertionError("unhandled record: " + record.getClass().getSimpleName() + "; please report this bug");
+        return switch (record) {
+            case MemberRecord.OwnedBy owned ->
+                new JsonObject()
+                        .put("node", owned.owner().nodeId())
+                        .put("cluster", owned.owner().clusterId());
+            case MemberRecord.GenerationUsed used ->
+                new JsonObject().put("generation", Long.toUnsignedString(used.generation()));
+            case MemberRecord.KeySet set -> write(set.key());
+            case MemberRecord.KeyGone gone -> new JsonObject().put("delete", gone.key());
+            case MemberRecord.Configured configured -> {
+                JsonObject keyValues = new JsonObject();
+                configured.keyValues().forEach(keyValues::put);
+                yield new JsonObject().put("configured", keyValues);
+            }
+            case MemberRecord.PeersKnown known -> {
+                JsonArray peers = new JsonArray();
+                known.peers().forEach(peer -> peers.add(write(peer)));
+                yield new JsonObject().put("peers", peers);
+            }
+            // OnlyKeys never gets here, because the store expands it into single deletions.
+            case MemberRecord.OnlyKeys _ ->
+                throw new AssertionError(
+                        "unhandled record: " + record.getClass().getSimpleName() + "; please report this bug");
+        };
     }
 
     private static JsonObject write(MemberMemory.Key key) {

@@ -50,26 +50,41 @@ final class ExpectationChecker {
     void planAll() {
         cluster.scenario.engine().rollout().ifPresent(this::planChecks);
         for (Expectation expectation : cluster.scenario.expectations()) {
-            if (expectation instanceof Expectation.Converged converged) {
-                long quiet = cluster.scenario.quietFrom().toNanos();
-                ConvergenceChecker convergence = new ConvergenceChecker(cluster);
-                Condition condition = () -> {
-                    String missing = convergence.missing();
-                    if (missing == null && convergedSeconds.isEmpty()) {
-                        convergedSeconds = OptionalDouble.of((cluster.nowNanos - quiet) / 1e9);
-                    }
-                    return missing;
-                };
-                watch(quiet, quiet + converged.within().toNanos(), LawBook.AGREEMENT, "", condition);
-            } else if (expectation instanceof Expectation.Sees sees) {
-                long at = sees.at().toNanos();
-                String description =
-                        "members " + sees.who() + " see " + sees.seen() + (sees.live() ? " live" : " dead");
-                watch(at, at + sees.within().toNanos(), LawBook.EXPECTATION, description + ": ", () -> missing(sees));
-            } else if (expectation instanceof Expectation.Reads reads) {
-                long at = reads.at().toNanos();
-                String description = "members " + reads.who() + " read " + reads.key() + " of " + reads.owner();
-                watch(at, at + reads.within().toNanos(), LawBook.EXPECTATION, description + ": ", () -> missing(reads));
+            switch (expectation) {
+                case Expectation.Converged converged -> {
+                    long quiet = cluster.scenario.quietFrom().toNanos();
+                    ConvergenceChecker convergence = new ConvergenceChecker(cluster);
+                    Condition condition = () -> {
+                        String missing = convergence.missing();
+                        if (missing == null && convergedSeconds.isEmpty()) {
+                            convergedSeconds = OptionalDouble.of((cluster.nowNanos - quiet) / 1e9);
+                        }
+                        return missing;
+                    };
+                    watch(quiet, quiet + converged.within().toNanos(), LawBook.AGREEMENT, "", condition);
+                }
+                case Expectation.Sees sees -> {
+                    long at = sees.at().toNanos();
+                    String description =
+                            "members " + sees.who() + " see " + sees.seen() + (sees.live() ? " live" : " dead");
+                    watch(
+                            at,
+                            at + sees.within().toNanos(),
+                            LawBook.EXPECTATION,
+                            description + ": ",
+                            () -> missing(sees));
+                }
+                case Expectation.Reads reads -> {
+                    long at = reads.at().toNanos();
+                    String description = "members " + reads.who() + " read " + reads.key() + " of " + reads.owner();
+                    watch(
+                            at,
+                            at + reads.within().toNanos(),
+                            LawBook.EXPECTATION,
+                            description + ": ",
+                            () -> missing(reads));
+                }
+                case Expectation.NoFalseDeaths _, Expectation.Spares _ -> {}
             }
         }
     }

@@ -97,19 +97,19 @@ final class NetworkFaultModel {
 
     private boolean isLost(int to, int bytes) {
         Loss loss = settings.loss();
-        if (loss instanceof Loss.Uniform uniform) {
-            return uniform.share() > 0 && random.nextDouble() < uniform.share();
-        } else if (loss instanceof Loss.Burst burst) {
-            SimulatedMember receiver = members[to];
-            double turn = receiver.inBurst ? burst.leave() : burst.enter();
-            if (random.nextDouble() < turn) {
-                receiver.inBurst = !receiver.inBurst;
+        return switch (loss) {
+            case Loss.Uniform uniform -> uniform.share() > 0 && random.nextDouble() < uniform.share();
+            case Loss.Burst burst -> {
+                SimulatedMember receiver = members[to];
+                double turn = receiver.inBurst ? burst.leave() : burst.enter();
+                if (random.nextDouble() < turn) {
+                    receiver.inBurst = !receiver.inBurst;
+                }
+                yield receiver.inBurst && random.nextDouble() < burst.within();
             }
-            return receiver.inBurst && random.nextDouble() < burst.within();
-        } else if (loss instanceof Loss.PerFragment perFragment) {
-            return random.nextDouble() >= StrictMath.pow(1 - perFragment.share(), perFragment.fragments(bytes));
-        }
-        throw new AssertionError("unhandled loss: " + loss + "; please report this bug");
+            case Loss.PerFragment perFragment ->
+                random.nextDouble() >= StrictMath.pow(1 - perFragment.share(), perFragment.fragments(bytes));
+        };
     }
 
     /** {@return the delay of one copy, in nanoseconds} */
@@ -123,15 +123,16 @@ final class NetworkFaultModel {
 
     private long latencyNanos() {
         Latency latency = settings.latency();
-        if (latency instanceof Latency.Constant constant) {
-            return constant.delay().toNanos();
-        } else if (latency instanceof Latency.Uniform uniform) {
-            long least = uniform.least().toNanos();
-            return least + (long) (random.nextDouble() * (uniform.most().toNanos() - least));
-        } else if (latency instanceof Latency.LogNormal log) {
-            double factor = StrictMath.exp(log.sigma() * random.nextGaussian());
-            return (long) Math.min(60e9, log.median().toNanos() * factor);
-        }
-        throw new AssertionError("unhandled latency: " + latency + "; please report this bug");
+        return switch (latency) {
+            case Latency.Constant constant -> constant.delay().toNanos();
+            case Latency.Uniform uniform -> {
+                long least = uniform.least().toNanos();
+                yield least + (long) (random.nextDouble() * (uniform.most().toNanos() - least));
+            }
+            case Latency.LogNormal log -> {
+                double factor = StrictMath.exp(log.sigma() * random.nextGaussian());
+                yield (long) Math.min(60e9, log.median().toNanos() * factor);
+            }
+        };
     }
 }

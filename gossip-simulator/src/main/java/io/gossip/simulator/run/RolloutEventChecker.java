@@ -54,18 +54,19 @@ final class RolloutEventChecker {
         if (!replaced.contains(member)) {
             return;
         }
-        if (event instanceof ClusterEvent.MemberJoined) {
-            seenBy(observer).putIfAbsent(member, Stage.JOINED);
-        } else if (event instanceof ClusterEvent.MemberAlive) {
-            advance(observer, member, Stage.ALIVE);
-        } else if (event instanceof ClusterEvent.MemberLeft) {
-            hasSeenLeave = true;
-            advance(observer, member, Stage.LEFT);
-        } else if (event instanceof ClusterEvent.MemberDead) {
-            invariants.broken(
-                    LawBook.EXACT_EVENTS,
-                    observer + " reports " + member + " as DEAD after "
-                            + seenBy(observer).get(member));
+        switch (event) {
+            case ClusterEvent.MemberJoined _ -> seenBy(observer).putIfAbsent(member, Stage.JOINED);
+            case ClusterEvent.MemberAlive _ -> advance(observer, member, Stage.ALIVE);
+            case ClusterEvent.MemberLeft _ -> {
+                hasSeenLeave = true;
+                advance(observer, member, Stage.LEFT);
+            }
+            case ClusterEvent.MemberDead _ ->
+                invariants.broken(
+                        LawBook.EXACT_EVENTS,
+                        observer + " reports " + member + " as DEAD after "
+                                + seenBy(observer).get(member));
+            case ClusterEvent.MemberRemoved _, ClusterEvent.KeysChanged _ -> {}
         }
     }
 

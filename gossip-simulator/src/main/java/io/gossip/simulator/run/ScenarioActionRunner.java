@@ -51,55 +51,33 @@ final class ScenarioActionRunner {
     }
 
     private void perform(Action action) {
-        if (action instanceof Action.Write a) {
-            forEachRunning(a.who(), m -> write(m, a));
-        } else if (action instanceof Action.Delete a) {
-            forEachRunning(a.who(), m -> cluster.with(m, access -> access.delete(a.key())));
-        } else if (action instanceof Action.Writes a) {
-            repeat(a.perSecond(), a.forHow(), () -> writeAtRandom(a.keys()));
-        } else if (action instanceof Action.Await a) {
-            forEachRunning(a.who(), m -> await(m, a.forHow()));
-        } else if (action instanceof Action.Network a) {
-            cluster.network.change(a.change());
-        } else if (action instanceof Action.Partition a) {
-            cluster.network.partition(a);
-        } else if (action instanceof Action.Link a) {
-            cluster.network.link(a);
-        } else if (action instanceof Action.Heal) {
-            cluster.network.heal();
-        } else if (action instanceof Action.Crash a) {
-            forEachRunning(a.who(), cluster::stop);
-        } else if (action instanceof Action.Restart a) {
-            for (int number : a.who().numbers()) {
-                cluster.start(cluster.members[number], a.sameGeneration());
+        switch (action) {
+            case Action.Write a -> forEachRunning(a.who(), m -> write(m, a));
+            case Action.Delete a -> forEachRunning(a.who(), m -> cluster.with(m, access -> access.delete(a.key())));
+            case Action.Writes a -> repeat(a.perSecond(), a.forHow(), () -> writeAtRandom(a.keys()));
+            case Action.Await a -> forEachRunning(a.who(), m -> await(m, a.forHow()));
+            case Action.Network a -> cluster.network.change(a.change());
+            case Action.Partition a -> cluster.network.partition(a);
+            case Action.Link a -> cluster.network.link(a);
+            case Action.Heal _ -> cluster.network.heal();
+            case Action.Crash a -> forEachRunning(a.who(), cluster::stop);
+            case Action.Restart a -> {
+                for (int number : a.who().numbers()) {
+                    cluster.start(cluster.members[number], a.sameGeneration());
+                }
             }
-        } else if (action instanceof Action.Leave a) {
-            forEachRunning(a.who(), cluster::leave);
-        } else if (action instanceof Action.Pause a) {
-            forEachRunning(a.who(), m -> pause(m, a.forHow()));
-        } else if (action instanceof Action.Churn a) {
-            churn(a);
-        } else if (action instanceof Action.Hostile a) {
-            ForgedDatagramInjector attacker = new ForgedDatagramInjector(cluster, a.kind());
-            repeat(a.perSecond(), a.forHow(), attacker::attack);
-        } else {
-            performOnClocks(action);
-        }
-    }
-
-    private void performOnClocks(Action action) {
-        if (action instanceof Action.Drift a) {
-            forEachMember(a.who(), m -> m.clock.drift(a.factor(), cluster.nowNanos));
-        } else if (action instanceof Action.Jump a) {
-            forEachMember(a.who(), m -> m.clock.jump(a.by().toNanos(), cluster.nowNanos));
-        } else if (action instanceof Action.WallJump a) {
-            forEachMember(a.who(), m -> m.clock.wallJump(a.by().toMillis()));
-        } else if (action instanceof Action.Slow a) {
-            forEachMember(a.who(), m -> slow(m, a));
-        } else if (action instanceof Action.Forget a) {
-            forEachRunning(a.who(), m -> cluster.with(m, ScenarioActionRunner::forgetDead));
-        } else {
-            throw new AssertionError("unhandled action: " + action);
+            case Action.Leave a -> forEachRunning(a.who(), cluster::leave);
+            case Action.Pause a -> forEachRunning(a.who(), m -> pause(m, a.forHow()));
+            case Action.Churn a -> churn(a);
+            case Action.Hostile a -> {
+                ForgedDatagramInjector attacker = new ForgedDatagramInjector(cluster, a.kind());
+                repeat(a.perSecond(), a.forHow(), attacker::attack);
+            }
+            case Action.Drift a -> forEachMember(a.who(), m -> m.clock.drift(a.factor(), cluster.nowNanos));
+            case Action.Jump a -> forEachMember(a.who(), m -> m.clock.jump(a.by().toNanos(), cluster.nowNanos));
+            case Action.WallJump a -> forEachMember(a.who(), m -> m.clock.wallJump(a.by().toMillis()));
+            case Action.Slow a -> forEachMember(a.who(), m -> slow(m, a));
+            case Action.Forget a -> forEachRunning(a.who(), m -> cluster.with(m, ScenarioActionRunner::forgetDead));
         }
     }
 

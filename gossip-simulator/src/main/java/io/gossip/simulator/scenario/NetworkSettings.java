@@ -119,17 +119,17 @@ public record NetworkSettings(
      * @param change the setting and its new value
      */
     public NetworkSettings with(Change change) {
-        if (change instanceof Change.ToLoss to) {
-            return new NetworkSettings(to.loss(), latency, duplicate, reorder, reorderDelay, datagramLimit);
-        } else if (change instanceof Change.ToLatency to) {
-            return new NetworkSettings(loss, to.latency(), duplicate, reorder, reorderDelay, datagramLimit);
-        } else if (change instanceof Change.ToDuplicate to) {
-            return new NetworkSettings(loss, latency, to.share(), reorder, reorderDelay, datagramLimit);
-        } else if (change instanceof Change.ToReorder to) {
-            return new NetworkSettings(loss, latency, duplicate, to.share(), to.delay(), datagramLimit);
-        } else if (change instanceof Change.ToDatagramLimit to) {
-            return new NetworkSettings(loss, latency, duplicate, reorder, reorderDelay, to.bytes());
-        }
-        throw new AssertionError("unhandled change: " + change);
+        return switch (change) {
+            case Change.ToLoss to ->
+                new NetworkSettings(to.loss(), latency, duplicate, reorder, reorderDelay, datagramLimit);
+            case Change.ToLatency to ->
+                new NetworkSettings(loss, to.latency(), duplicate, reorder, reorderDelay, datagramLimit);
+            case Change.ToDuplicate to ->
+                new NetworkSettings(loss, latency, to.share(), reorder, reorderDelay, datagramLimit);
+            case Change.ToReorder to ->
+                new NetworkSettings(loss, latency, duplicate, to.share(), to.delay(), datagramLimit);
+            case Change.ToDatagramLimit to ->
+                new NetworkSettings(loss, latency, duplicate, reorder, reorderDelay, to.bytes());
+        };
     }
 }

@@ -100,12 +100,17 @@ final class Census {
     }
 
     private static Collection<?> entries(Object target) {
-        if (target instanceof Object[] array) {
-            return Arrays.asList(array);
-        } else if (target instanceof Optional<?> optional) {
-            return optional.stream().toList();
-        } else if (target instanceof AtomicReference<?> atomic) {
-            return Collections.singleton(atomic.get());
+        switch (target) {
+            case Object[] array -> {
+                return Arrays.asList(array);
+            }
+            case Optional<?> optional -> {
+                return optional.stream().toList();
+            }
+            case AtomicReference<?> atomic -> {
+                return Collections.singleton(atomic.get());
+            }
+            default -> {}
         }
         Class<?> base = target.getClass();
         while (!isOfJdk(base)) {

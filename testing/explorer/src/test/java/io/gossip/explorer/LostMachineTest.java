@@ -304,13 +304,14 @@ class LostMachineTest {
         }
 
         private void note(Member observer, ClusterEvent event) {
-            if (event instanceof ClusterEvent.KeysChanged keys) {
-                written.addAll(keys.changes());
-            } else if (event instanceof ClusterEvent.MemberDead) {
-                deaths.add(death(observer, event));
-                dead.add(death(observer, event));
-            } else if (event instanceof ClusterEvent.MemberAlive) {
-                dead.remove(death(observer, event));
+            switch (event) {
+                case ClusterEvent.KeysChanged keys -> written.addAll(keys.changes());
+                case ClusterEvent.MemberDead _ -> {
+                    deaths.add(death(observer, event));
+                    dead.add(death(observer, event));
+                }
+                case ClusterEvent.MemberAlive _ -> dead.remove(death(observer, event));
+                case ClusterEvent.MemberJoined _, ClusterEvent.MemberLeft _, ClusterEvent.MemberRemoved _ -> {}
             }
         }
 

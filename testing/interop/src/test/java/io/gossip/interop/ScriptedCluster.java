@@ -95,25 +95,21 @@ final class ScriptedCluster {
     }
 
     private void perform(Script.Action action) {
-        if (action instanceof Script.Write write) {
-            perform(write, members[write.member()]);
-        } else if (action instanceof Script.Rounds rounds) {
-            for (int i = 0; i < rounds.count(); i++) {
-                round(rounds.lossy() ? LOSS : 0);
+        switch (action) {
+            case Script.Write write -> perform(write, members[write.member()]);
+            case Script.Rounds rounds -> {
+                for (int i = 0; i < rounds.count(); i++) {
+                    round(rounds.lossy() ? LOSS : 0);
+                }
             }
-        } else if (action instanceof Script.Partition partition) {
-            side = partition.side();
-        } else if (action instanceof Script.Heal) {
-            side = Set.of();
-        } else if (action instanceof Script.Kill kill) {
-            members[kill.member()].close();
-            members[kill.member()] = null;
-        } else if (action instanceof Script.Restart restart) {
-            start(restart.member());
-        } else if (action instanceof Script.Checkpoint) {
-            checkpoint();
-        } else {
-            throw new AssertionError("unhandled act: " + action);
+            case Script.Partition partition -> side = partition.side();
+            case Script.Heal _ -> side = Set.of();
+            case Script.Kill kill -> {
+                members[kill.member()].close();
+                members[kill.member()] = null;
+            }
+            case Script.Restart restart -> start(restart.member());
+            case Script.Checkpoint _ -> checkpoint();
         }
     }
 

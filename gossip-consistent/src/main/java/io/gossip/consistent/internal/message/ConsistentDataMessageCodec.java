@@ -19,85 +19,100 @@ public final class ConsistentDataMessageCodec {
     }
 
     private static void write(RaftWireWriter out, ConsistentDataMessage message) {
-        if (message instanceof ConsistentDataMessage.Raft raft) {
-            out.code(0);
-            out.number(raft.admission());
-            MicroRaftMessageCodec.write(out, raft.message());
-        } else if (message instanceof ConsistentDataMessage.Call call) {
-            out.code(1);
-            out.text(call.group());
-            StateMachineCodec.write(out, call.request());
-        } else if (message instanceof ConsistentDataMessage.Reply reply) {
-            out.code(2);
-            out.number(reply.number());
-            out.code(reply.outcome().code());
-            out.textOrNull(reply.leader());
-            EncodedResponse response = reply.response();
-            out.flag(response != null);
-            if (response != null) {
-                StateMachineCodec.write(out, response);
+        switch (message) {
+            case ConsistentDataMessage.Raft raft -> {
+                out.code(0);
+                out.number(raft.admission());
+                MicroRaftMessageCodec.write(out, raft.message());
             }
-        } else if (message instanceof ConsistentDataMessage.LockGranted granted) {
-            out.code(3);
-            out.number(granted.session());
-            out.number(granted.requestId());
-            out.number(granted.token());
-        } else if (message instanceof ConsistentDataMessage.Prepare prepare) {
-            out.code(4);
-            write(out, prepare.ballot());
-        } else if (message instanceof ConsistentDataMessage.Promise promise) {
-            out.code(5);
-            write(out, promise.ballot());
-            write(out, promise.accepted());
-            InitialRaftGroupConfiguration initialVoters = promise.initialVoters();
-            out.flag(initialVoters != null);
-            if (initialVoters != null) {
-                write(out, initialVoters);
+            case ConsistentDataMessage.Call call -> {
+                out.code(1);
+                out.text(call.group());
+                StateMachineCodec.write(out, call.request());
             }
-        } else if (message instanceof ConsistentDataMessage.Accept accept) {
-            out.code(6);
-            write(out, accept.ballot());
-            write(out, accept.initialVoters());
-        } else if (message instanceof ConsistentDataMessage.Accepted accepted) {
-            out.code(7);
-            write(out, accepted.ballot());
-        } else if (message instanceof ConsistentDataMessage.GroupExists existing) {
-            out.code(8);
-            out.text(existing.group());
-        } else if (message instanceof ConsistentDataMessage.StartReplica start) {
-            out.code(9);
-            write(out, start.initialVoters());
-            out.number(start.admission());
-        } else if (message instanceof ConsistentDataMessage.Forward forward) {
-            out.code(10);
-            out.text(forward.target());
-            write(out, forward.message());
-        } else if (message instanceof ConsistentDataMessage.Forwarded forwarded) {
-            out.code(11);
-            out.text(forwarded.origin());
-            write(out, forwarded.message());
-        } else if (message instanceof ConsistentDataMessage.ListRequest request) {
-            out.code(12);
-            out.number(request.number());
-            out.text(request.group());
-            ListingCodec.write(out, request.query());
-        } else if (message instanceof ConsistentDataMessage.ListReply reply) {
-            out.code(13);
-            out.number(reply.number());
-            VoterReport report = reply.report();
-            out.flag(report != null);
-            if (report != null) {
-                ListingCodec.write(out, report);
+            case ConsistentDataMessage.Reply reply -> {
+                out.code(2);
+                out.number(reply.number());
+                out.code(reply.outcome().code());
+                out.textOrNull(reply.leader());
+                EncodedResponse response = reply.response();
+                out.flag(response != null);
+                if (response != null) {
+                    StateMachineCodec.write(out, response);
+                }
             }
-        } else if (message instanceof ConsistentDataMessage.FlushRequest request) {
-            out.code(14);
-            out.text(request.group());
-        } else if (message instanceof ConsistentDataMessage.FlushReply reply) {
-            out.code(15);
-            out.text(reply.group());
-            out.number(reply.index());
-        } else {
-            throw new AssertionError("Unknown message: " + message);
+            case ConsistentDataMessage.LockGranted granted -> {
+                out.code(3);
+                out.number(granted.session());
+                out.number(granted.requestId());
+                out.number(granted.token());
+            }
+            case ConsistentDataMessage.Prepare prepare -> {
+                out.code(4);
+                write(out, prepare.ballot());
+            }
+            case ConsistentDataMessage.Promise promise -> {
+                out.code(5);
+                write(out, promise.ballot());
+                write(out, promise.accepted());
+                InitialRaftGroupConfiguration initialVoters = promise.initialVoters();
+                out.flag(initialVoters != null);
+                if (initialVoters != null) {
+                    write(out, initialVoters);
+                }
+            }
+            case ConsistentDataMessage.Accept accept -> {
+                out.code(6);
+                write(out, accept.ballot());
+                write(out, accept.initialVoters());
+            }
+            case ConsistentDataMessage.Accepted accepted -> {
+                out.code(7);
+                write(out, accepted.ballot());
+            }
+            case ConsistentDataMessage.GroupExists existing -> {
+                out.code(8);
+                out.text(existing.group());
+            }
+            case ConsistentDataMessage.StartReplica start -> {
+                out.code(9);
+                write(out, start.initialVoters());
+                out.number(start.admission());
+            }
+            case ConsistentDataMessage.Forward forward -> {
+                out.code(10);
+                out.text(forward.target());
+                write(out, forward.message());
+            }
+            case ConsistentDataMessage.Forwarded forwarded -> {
+                out.code(11);
+                out.text(forwarded.origin());
+                write(out, forwarded.message());
+            }
+            case ConsistentDataMessage.ListRequest request -> {
+                out.code(12);
+                out.number(request.number());
+                out.text(request.group());
+                ListingCodec.write(out, request.query());
+            }
+            case ConsistentDataMessage.ListReply reply -> {
+                out.code(13);
+                out.number(reply.number());
+                VoterReport report = reply.report();
+                out.flag(report != null);
+                if (report != null) {
+                    ListingCodec.write(out, report);
+                }
+            }
+            case ConsistentDataMessage.FlushRequest request -> {
+                out.code(14);
+                out.text(request.group());
+            }
+            case ConsistentDataMessage.FlushReply reply -> {
+                out.code(15);
+                out.text(reply.group());
+                out.number(reply.index());
+            }
         }
     }
 

@@ -65,54 +65,40 @@ final class OperationCodec {
     }
 
     private static Fields fields(StateMachineOperation<?> operation) {
-        if (operation instanceof Get get) {
-            return new Fields(get.map(), get.key(), 0);
-        } else if (operation instanceof Size size) {
-            return new Fields(size.map(), "", 0);
-        } else if (operation instanceof Entries entries) {
-            String hint = switch (entries.paging()) {
-                case NONE -> "";
-                case ENTRIES -> PAGED_ENTRIES;
-                case KEYS -> PAGED_KEYS;
-            };
-            return new Fields(entries.map(), hint, 0);
-        } else if (operation instanceof NextPage page) {
-            return new Fields("", NEXT_PAGE, Long.toString(page.offset()), null, page.listing());
-        } else if (operation instanceof GetCounter get) {
-            return new Fields(get.counter(), "", 0);
-        } else if (operation instanceof LockStatus status) {
-            return new Fields(status.lock(), "", status.requestId());
-        } else if (operation instanceof GetPosition) {
-            return new Fields("", POSITION, -1);
-        } else if (operation instanceof KeepAlive alive) {
-            return new Fields(
-                    alive.member(),
-                    alive.isLeaving() ? LEAVING : "",
-                    alive.heldLocks() < 0 ? null : Long.toString(alive.heldLocks()),
-                    alive.tokenFloor() == 0 ? null : Long.toString(alive.tokenFloor()),
-                    alive.admission());
-        } else if (operation instanceof OpenSession open) {
-            return new Fields(open.member(), "", open.leaseMillis());
-        } else if (operation instanceof EndSession end) {
-            return new Fields("", "", end.session());
-        } else if (operation instanceof Tick) {
-            return new Fields("", "", 0);
-        } else if (operation instanceof DropZeros drop) {
-            return new Fields("", DROP_ZEROS, drop.maxStateBytes());
-        } else if (operation instanceof Put put) {
-            return new Fields(put.map(), put.key(), put.expected(), put.value(), put.ttlMillis());
-        } else if (operation instanceof Clear clear) {
-            return new Fields(clear.map(), "", 0);
-        } else if (operation instanceof Add add) {
-            return new Fields(add.counter(), "", add.amount());
-        } else if (operation instanceof SetIfEqual set) {
-            return new Fields(set.counter(), "", Long.toString(set.expected()), null, set.value());
-        } else if (operation instanceof Acquire acquire) {
-            return new Fields(acquire.lock(), acquire.isOnlyIfFree() ? ONLY_IF_FREE : "", acquire.requestId());
-        } else if (operation instanceof Release release) {
-            return new Fields(release.lock(), "", release.requestId());
-        }
-        throw new AssertionError("Unknown operation: " + operation.verb());
+        return switch (operation) {
+            case Get get -> new Fields(get.map(), get.key(), 0);
+            case Size size -> new Fields(size.map(), "", 0);
+            case Entries entries -> {
+                String hint = switch (entries.paging()) {
+                    case NONE -> "";
+                    case ENTRIES -> PAGED_ENTRIES;
+                    case KEYS -> PAGED_KEYS;
+                };
+                yield new Fields(entries.map(), hint, 0);
+            }
+            case NextPage page -> new Fields("", NEXT_PAGE, Long.toString(page.offset()), null, page.listing());
+            case GetCounter get -> new Fields(get.counter(), "", 0);
+            case LockStatus status -> new Fields(status.lock(), "", status.requestId());
+            case GetPosition _ -> new Fields("", POSITION, -1);
+            case KeepAlive alive ->
+                new Fields(
+                        alive.member(),
+                        alive.isLeaving() ? LEAVING : "",
+                        alive.heldLocks() < 0 ? null : Long.toString(alive.heldLocks()),
+                        alive.tokenFloor() == 0 ? null : Long.toString(alive.tokenFloor()),
+                        alive.admission());
+            case OpenSession open -> new Fields(open.member(), "", open.leaseMillis());
+            case EndSession end -> new Fields("", "", end.session());
+            case Tick _ -> new Fields("", "", 0);
+            case DropZeros drop -> new Fields("", DROP_ZEROS, drop.maxStateBytes());
+            case Put put -> new Fields(put.map(), put.key(), put.expected(), put.value(), put.ttlMillis());
+            case Clear clear -> new Fields(clear.map(), "", 0);
+            case Add add -> new Fields(add.counter(), "", add.amount());
+            case SetIfEqual set -> new Fields(set.counter(), "", Long.toString(set.expected()), null, set.value());
+            case Acquire acquire ->
+                new Fields(acquire.lock(), acquire.isOnlyIfFree() ? ONLY_IF_FREE : "", acquire.requestId());
+            case Release release -> new Fields(release.lock(), "", release.requestId());
+        };
     }
 
     static StateMachineOperation<?> read(RaftWireReader in) {

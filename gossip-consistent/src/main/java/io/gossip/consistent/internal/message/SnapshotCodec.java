@@ -53,24 +53,26 @@ final class SnapshotCodec {
     }
 
     private static Fields fields(StateMachineSnapshotEntry item) {
-        if (item instanceof Time time) {
-            return new Fields(Kind.TIME, "", "", null, time.millis(), time.indexOffset());
-        } else if (item instanceof MapEntry entry) {
-            return new Fields(Kind.ENTRY, entry.map(), entry.key(), entry.value(), entry.expiresAtMillis(), 0);
-        } else if (item instanceof Counter counter) {
-            return new Fields(Kind.COUNTER, counter.name(), "", null, counter.value(), 0);
-        } else if (item instanceof LockEntry request) {
-            String token = Long.toString(request.token());
-            return new Fields(Kind.LOCK_REQUEST, request.lock(), token, null, request.session(), request.requestId());
-        } else if (item instanceof SessionEntry session) {
-            String lease = Long.toString(session.leaseMillis());
-            return new Fields(Kind.SESSION, session.member(), lease, null, session.id(), session.settledBelow());
-        } else if (item instanceof CachedResponse cached) {
-            EncodedResponse response = cached.response();
-            String flag = Boolean.toString(response.flag());
-            return new Fields(Kind.RESPONSE, "", flag, response.text(), cached.request(), response.number());
-        }
-        throw new AssertionError("Unknown snapshot record: " + item);
+        return switch (item) {
+            case Time time -> new Fields(Kind.TIME, "", "", null, time.millis(), time.indexOffset());
+            case MapEntry entry ->
+                new Fields(Kind.ENTRY, entry.map(), entry.key(), entry.value(), entry.expiresAtMillis(), 0);
+            case Counter counter -> new Fields(Kind.COUNTER, counter.name(), "", null, counter.value(), 0);
+            case LockEntry request -> {
+                String token = Long.toString(request.token());
+                yield new Fields(
+                        Kind.LOCK_REQUEST, request.lock(), token, null, request.session(), request.requestId());
+            }
+            case SessionEntry session -> {
+                String lease = Long.toString(session.leaseMillis());
+                yield new Fields(Kind.SESSION, session.member(), lease, null, session.id(), session.settledBelow());
+            }
+            case CachedResponse cached -> {
+                EncodedResponse response = cached.response();
+                String flag = Boolean.toString(response.flag());
+                yield new Fields(Kind.RESPONSE, "", flag, response.text(), cached.request(), response.number());
+            }
+        };
     }
 
     static StateMachineSnapshotEntry read(RaftWireReader in) {

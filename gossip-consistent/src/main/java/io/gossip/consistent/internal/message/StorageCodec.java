@@ -38,43 +38,49 @@ public final class StorageCodec {
     }
 
     private static void write(RaftWireWriter out, StoredRecord record) {
-        if (record instanceof StoredRecord.Appended appended) {
-            out.code(ENTRY);
-            MicroRaftMessageCodec.writeLogEntry(out, appended.entry());
-        } else if (record instanceof StoredGroup group) {
-            out.code(GROUP);
-            writeGroup(out, group);
-        } else if (record instanceof StoredRecord.Replica replica) {
-            out.code(REPLICA);
-            out.text(replica.initial().group());
-            out.all(replica.initial().members(), out::text);
-            MicroRaftMessageCodec.writeVoter(out, replica.self());
-        } else if (record instanceof StoredRecord.Term term) {
-            out.code(TERM);
-            out.number(term.term());
-            out.flag(term.vote() != null);
-            if (term.vote() != null) {
-                MicroRaftMessageCodec.writeVoter(out, term.vote());
+        switch (record) {
+            case StoredRecord.Appended appended -> {
+                out.code(ENTRY);
+                MicroRaftMessageCodec.writeLogEntry(out, appended.entry());
             }
-        } else if (record instanceof StoredRecord.Snapshot snapshot) {
-            out.code(SNAPSHOT);
-            out.number(snapshot.term());
-            out.number(snapshot.index());
-            MicroRaftMessageCodec.writeView(out, snapshot.members());
-        } else if (record instanceof StoredRecord.State state) {
-            out.code(STATE);
-            MicroRaftMessageCodec.writeRecords(out, state.items());
-        } else if (record instanceof StoredRecord.Committed committed) {
-            out.code(COMMITTED);
-            out.number(committed.index());
-        } else if (record instanceof StoredRecord.Retired) {
-            out.code(RETIRED);
-        } else if (record instanceof StoredRecord.Origin origin) {
-            out.code(BACKUP);
-            out.text(origin.clusterId());
-            out.number(origin.millis());
-        } else {
-            throw new AssertionError("Unknown record: " + record.getClass());
+            case StoredGroup group -> {
+                out.code(GROUP);
+                writeGroup(out, group);
+            }
+            case StoredRecord.Replica replica -> {
+                out.code(REPLICA);
+                out.text(replica.initial().group());
+                out.all(replica.initial().members(), out::text);
+                MicroRaftMessageCodec.writeVoter(out, replica.self());
+            }
+            case StoredRecord.Term term -> {
+                out.code(TERM);
+                out.number(term.term());
+                out.flag(term.vote() != null);
+                if (term.vote() != null) {
+                    MicroRaftMessageCodec.writeVoter(out, term.vote());
+                }
+            }
+            case StoredRecord.Snapshot snapshot -> {
+                out.code(SNAPSHOT);
+                out.number(snapshot.term());
+                out.number(snapshot.index());
+                MicroRaftMessageCodec.writeView(out, snapshot.members());
+            }
+            case StoredRecord.State state -> {
+                out.code(STATE);
+                MicroRaftMessageCodec.writeRecords(out, state.items());
+            }
+            case StoredRecord.Committed committed -> {
+                out.code(COMMITTED);
+                out.number(committed.index());
+            }
+            case StoredRecord.Retired _ -> out.code(RETIRED);
+            case StoredRecord.Origin origin -> {
+                out.code(BACKUP);
+                out.text(origin.clusterId());
+                out.number(origin.millis());
+            }
         }
     }
 

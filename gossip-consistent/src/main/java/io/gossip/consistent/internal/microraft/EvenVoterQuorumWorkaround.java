@@ -119,16 +119,16 @@ final class EvenVoterQuorumWorkaround {
         // each other.
         withheld.values().forEach(other -> messages.add(limit.cap(other, other.getFlowControlSequenceNumber())));
         withheld.values().removeIf(limit::covers);
-        if (message instanceof AppendEntriesFailureResponse failure) {
-            messages.add(limit.cap(failure));
-        } else if (message instanceof InstallSnapshotResponse snapshot) {
-            messages.add(limit.cap(snapshot));
-        } else if (message instanceof AppendEntriesSuccessResponse success && !limit.covers(success)) {
-            withheld.put(success.getSender(), success);
-            arrivals.put(success.getSender(), clockMillis.getAsLong());
-            messages.add(limit.cap(success, NO_FLOW_CONTROL));
-        } else {
-            messages.add(message);
+        switch (message) {
+            case AppendEntriesFailureResponse failure -> messages.add(limit.cap(failure));
+            case InstallSnapshotResponse snapshot -> messages.add(limit.cap(snapshot));
+            case AppendEntriesSuccessResponse success
+            when !limit.covers(success) -> {
+                withheld.put(success.getSender(), success);
+                arrivals.put(success.getSender(), clockMillis.getAsLong());
+                messages.add(limit.cap(success, NO_FLOW_CONTROL));
+            }
+            default -> messages.add(message);
         }
         return messages;
     }

@@ -154,13 +154,12 @@ public final class Backups {
     }
 
     private static String describe(Throwable failure) {
-        if (failure instanceof CompletionException && failure.getCause() != null) {
-            return describe(failure.getCause());
-        } else if (failure instanceof NoSuchFileException) {
-            return "there is no such file or directory at this member";
-        } else if (failure instanceof AccessDeniedException) {
-            return "permission denied. Check that the member's user owns the file and its directory";
-        }
-        return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        return switch (failure) {
+            case CompletionException _ when failure.getCause() != null -> describe(failure.getCause());
+            case NoSuchFileException _ -> "there is no such file or directory at this member";
+            case AccessDeniedException _ ->
+                "permission denied. Check that the member's user owns the file and its directory";
+            default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        };
     }
 }

@@ -57,14 +57,33 @@ final class VoterChangeObserver {
     }
 
     void sent(Machine sender, ConsistentDataMessage message) {
-        if (message instanceof ConsistentDataMessage.Accept propose && group.isEmpty()) {
-            uncommitted.add(new Configuration(1, propose.initialVoters().members(), null));
-            notifyOnce("proposal " + propose.ballot(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof ConsistentDataMessage.StartReplica vote && vote.admission() == 0) {
-            notifyOnce("start " + vote.initialVoters().group(), Moment.BOOTSTRAP, sender);
-        } else if (message instanceof ConsistentDataMessage.Raft raft
-                && raft.message() instanceof AppendEntriesRequest request) {
-            appended(sender, request);
+        switch (message) {
+            case ConsistentDataMessage.Accept propose
+            when group.isEmpty() -> {
+                uncommitted.add(new Configuration(1, propose.initialVoters().members(), null));
+                notifyOnce("proposal " + propose.ballot(), Moment.BOOTSTRAP, sender);
+            }
+            case ConsistentDataMessage.StartReplica vote
+            when vote.admission() == 0 ->
+                notifyOnce("start " + vote.initialVoters().group(), Moment.BOOTSTRAP, sender);
+            case ConsistentDataMessage.Raft raft
+            when raft.message() instanceof AppendEntriesRequest request -> appended(sender, request);
+            case ConsistentDataMessage.Prepare _,
+                    ConsistentDataMessage.Promise _,
+                    ConsistentDataMessage.Accept _,
+                    ConsistentDataMessage.Accepted _,
+                    ConsistentDataMessage.GroupExists _,
+                    ConsistentDataMessage.StartReplica _,
+                    ConsistentDataMessage.Raft _,
+                    ConsistentDataMessage.Call _,
+                    ConsistentDataMessage.Reply _,
+                    ConsistentDataMessage.LockGranted _,
+                    ConsistentDataMessage.Forward _,
+                    ConsistentDataMessage.Forwarded _,
+                    ConsistentDataMessage.ListRequest _,
+                    ConsistentDataMessage.ListReply _,
+                    ConsistentDataMessage.FlushRequest _,
+                    ConsistentDataMessage.FlushReply _ -> {}
         }
     }
 

@@ -204,18 +204,20 @@ public final class ResolvedCompactDigest {
     private boolean read(Bucket bucket) {
         int start = ordered.start(bucket.range());
 
-        if (bucket instanceof Bucket.Brief brief) {
-            briefMembers += brief.heartbeats().length;
-            return ordered.hasExactly(bucket.range(), start, brief.heartbeats().length) && brief(brief, start);
-        }
-        if (bucket instanceof Bucket.News answer) {
-            return ordered.hasExactly(bucket.range(), start, answer.members()) && news(answer, start);
-        }
-        if (bucket instanceof Bucket.Numbers numbers) {
-            return ordered.hasExactly(bucket.range(), start, numbers.members()) && numbers(numbers, start);
-        }
-        named.add(bucket.range());
-        return true;
+        return switch (bucket) {
+            case Bucket.Brief brief -> {
+                briefMembers += brief.heartbeats().length;
+                yield ordered.hasExactly(bucket.range(), start, brief.heartbeats().length) && brief(brief, start);
+            }
+            case Bucket.News answer ->
+                ordered.hasExactly(bucket.range(), start, answer.members()) && news(answer, start);
+            case Bucket.Numbers numbers ->
+                ordered.hasExactly(bucket.range(), start, numbers.members()) && numbers(numbers, start);
+            case Bucket.Names _ -> {
+                named.add(bucket.range());
+                yield true;
+            }
+        };
     }
 
     private boolean brief(Bucket.Brief brief, int start) {

@@ -58,21 +58,15 @@ public final class MembershipEventBatch {
     }
 
     private static Change changeOf(ClusterEvent event) {
-        if (event instanceof ClusterEvent.MemberJoined) {
-            return Change.JOINED;
-        }
-        if (event instanceof ClusterEvent.MemberAlive) {
-            return Change.ALIVE;
-        }
-        if (event instanceof ClusterEvent.MemberDead) {
-            return Change.DEAD;
-        }
-        if (event instanceof ClusterEvent.MemberLeft) {
-            return Change.LEFT;
-        }
-        if (event instanceof ClusterEvent.MemberRemoved) {
-            return Change.REMOVED;
-        }
-        throw new AssertionError("a membership publication cannot contain " + event + "; please report this bug");
+        return switch (event) {
+            case ClusterEvent.MemberJoined _ -> Change.JOINED;
+            case ClusterEvent.MemberAlive _ -> Change.ALIVE;
+            case ClusterEvent.MemberDead _ -> Change.DEAD;
+            case ClusterEvent.MemberLeft _ -> Change.LEFT;
+            case ClusterEvent.MemberRemoved _ -> Change.REMOVED;
+            case ClusterEvent.KeysChanged _ ->
+                throw new AssertionError(
+                        "a membership publication cannot contain " + event + "; please report this bug");
+        };
     }
 }

@@ -92,17 +92,14 @@ final class Reads {
     }
 
     private static Collection<?> parts(Object value) {
-        if (value instanceof Object[] array) {
-            return Arrays.asList(array);
-        } else if (value instanceof AtomicReference<?> reference) {
-            return Collections.singletonList(reference.get());
-        } else if (value instanceof Optional<?> optional) {
-            return optional.stream().toList();
-        } else if (isFrom("java.", value)
-                && (value instanceof Map<?, ?> map ? map.values() : value) instanceof Collection<?> elements) {
-            return elements;
-        }
-        return List.of();
+        return switch (value) {
+            case Object[] array -> Arrays.asList(array);
+            case AtomicReference<?> reference -> Collections.singletonList(reference.get());
+            case Optional<?> optional -> optional.stream().toList();
+            case Map<?, ?> map when isFrom("java.", value) -> map.values();
+            case Collection<?> elements when isFrom("java.", value) -> elements;
+            default -> List.of();
+        };
     }
 
     /** {@return the failure of a future of Vert.x or the JDK; null if the value is not a failed one} */

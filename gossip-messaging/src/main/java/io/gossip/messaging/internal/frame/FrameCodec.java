@@ -91,20 +91,18 @@ public final class FrameCodec {
     public static void append(Frame frame, Buffer bytes) {
         int start = bytes.length();
         bytes.appendInt(0);
-        if (frame instanceof Hello hello) {
-            write(hello, bytes);
-        } else if (frame instanceof Data data) {
-            writeHead(data, bytes);
-            bytes.appendBuffer(data.payload());
-        } else if (frame instanceof Ack ack) {
-            write(ack, bytes);
-        } else if (frame instanceof Alive) {
-            writeByte(bytes, ALIVE);
-        } else if (frame instanceof Goodbye goodbye) {
-            writeByte(bytes, GOODBYE);
-            writeText(bytes, "goodbye reason", goodbye.reason(), MAX_TEXT_BYTES);
-        } else {
-            throw new AssertionError("unhandled frame: " + frame);
+        switch (frame) {
+            case Hello hello -> write(hello, bytes);
+            case Data data -> {
+                writeHead(data, bytes);
+                bytes.appendBuffer(data.payload());
+            }
+            case Ack ack -> write(ack, bytes);
+            case Alive _ -> writeByte(bytes, ALIVE);
+            case Goodbye goodbye -> {
+                writeByte(bytes, GOODBYE);
+                writeText(bytes, "goodbye reason", goodbye.reason(), MAX_TEXT_BYTES);
+            }
         }
         bytes.setInt(start, bytes.length() - start - LENGTH_BYTES);
     }

@@ -17,20 +17,29 @@ final class UnhealedFaultDetector {
         boolean firstDown = false;
         for (Scenario.Step step : scenario.steps()) {
             Action action = step.action();
-            if (action instanceof Action.Partition || action instanceof Action.Link) {
-                partitioned = true;
-            } else if (action instanceof Action.Heal) {
-                partitioned = false;
-            } else if (action instanceof Action.Slow s) {
-                slow = s.perSecond() > 0;
-            } else if (action instanceof Action.Network n && n.change() instanceof Change.ToLoss loss) {
-                lossy = !loss.loss().equals(new Loss.Uniform(0));
-            } else if (action instanceof Action.Crash c) {
-                firstDown |= isFirst(c.who().numbers());
-            } else if (action instanceof Action.Leave l) {
-                firstDown |= isFirst(l.who().numbers());
-            } else if (action instanceof Action.Restart r && isFirst(r.who().numbers())) {
-                firstDown = false;
+            switch (action) {
+                case Action.Partition _, Action.Link _ -> partitioned = true;
+                case Action.Heal _ -> partitioned = false;
+                case Action.Slow s -> slow = s.perSecond() > 0;
+                case Action.Network n
+                when n.change() instanceof Change.ToLoss loss ->
+                    lossy = !loss.loss().equals(new Loss.Uniform(0));
+                case Action.Crash c -> firstDown |= isFirst(c.who().numbers());
+                case Action.Leave l -> firstDown |= isFirst(l.who().numbers());
+                case Action.Restart r when isFirst(r.who().numbers()) -> firstDown = false;
+                case Action.Write _,
+                        Action.Delete _,
+                        Action.Writes _,
+                        Action.Await _,
+                        Action.Network _,
+                        Action.Restart _,
+                        Action.Pause _,
+                        Action.Drift _,
+                        Action.Jump _,
+                        Action.WallJump _,
+                        Action.Forget _,
+                        Action.Churn _,
+                        Action.Hostile _ -> {}
             }
         }
         return partitioned || slow || lossy || firstDown;

@@ -69,31 +69,27 @@ final class EventReplayChecker {
 
     void apply(ClusterEvent event) {
         NodeIdentity identity = event.identity();
-        if (event instanceof ClusterEvent.MemberJoined) {
-            if (copies.put(identity, new Copy(MemberState.DEAD)) != null) {
-                log.report(
-                        LawBook.SNAPSHOT_PLUS_EVENTS,
-                        self + " reports that " + identity + " joined, although it is already listed");
+        switch (event) {
+            case ClusterEvent.MemberJoined _ -> {
+                if (copies.put(identity, new Copy(MemberState.DEAD)) != null) {
+                    log.report(
+                            LawBook.SNAPSHOT_PLUS_EVENTS,
+                            self + " reports that " + identity + " joined, although it is already listed");
+                }
+                Long removed = removedAt.remove(identity);
+                boolean isWaived = removed != null && waiverTracker.relisted(self, identity);
+                // A running member may be listed again, even if it stops before the next sample. An identity that never
+                // ran
+                // was forged, and so was the heartbeat with which it was removed.
+                if (removed != null && histories.of(identity) != null && !histories.isRunning(identity)) {
+                    relisted.put(identity, new Relisting(removed, isWaived));
+                }
             }
-            Long removed = removedAt.remove(identity);
-            boolean isWaived = removed != null && waiverTracker.relisted(self, identity);
-            // A running member may be listed again, even if it stops before the next sample. An identity that never ran
-            // was forged, and so was the heartbeat with which it was removed.
-            if (removed != null && histories.of(identity) != null && !histories.isRunning(identity)) {
-                relisted.put(identity, new Relisting(removed, isWaived));
-            }
-        } else if (event instanceof ClusterEvent.MemberAlive) {
-            state(identity, MemberState.LIVE);
-        } else if (event instanceof ClusterEvent.MemberDead) {
-            state(identity, MemberState.DEAD);
-        } else if (event instanceof ClusterEvent.MemberLeft) {
-            state(identity, MemberState.LEFT);
-        } else if (event instanceof ClusterEvent.MemberRemoved) {
-            removed(identity);
-        } else if (event instanceof ClusterEvent.KeysChanged changed) {
-            changed(changed);
-        } else {
-            throw new AssertionError("unhandled event: " + event);
+            case ClusterEvent.MemberAlive _ -> state(identity, MemberState.LIVE);
+            case ClusterEvent.MemberDead _ -> state(identity, MemberState.DEAD);
+            case ClusterEvent.MemberLeft _ -> state(identity, MemberState.LEFT);
+            case ClusterEvent.MemberRemoved _ -> removed(identity);
+            case ClusterEvent.KeysChanged changed -> changed(changed);
         }
     }
 

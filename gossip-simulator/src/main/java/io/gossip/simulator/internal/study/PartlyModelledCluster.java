@@ -226,13 +226,14 @@ final class PartlyModelledCluster {
     }
 
     private void receive(int member, int engine, Message message) {
-        if (message instanceof Message.Syn syn) {
-            answer(member, engine, syn.digest(), true);
-        } else if (message instanceof Message.SynAck synAck) {
-            answer(member, engine, synAck.digest(), false);
-            take(member, synAck.delta());
-        } else if (message instanceof Message.Ack ack) {
-            take(member, ack.delta());
+        switch (message) {
+            case Message.Syn syn -> answer(member, engine, syn.digest(), true);
+            case Message.SynAck synAck -> {
+                answer(member, engine, synAck.digest(), false);
+                take(member, synAck.delta());
+            }
+            case Message.Ack ack -> take(member, ack.delta());
+            case Message.BadCluster _ -> {}
         }
     }
 

@@ -120,16 +120,21 @@ final class PartlyModelledScaleRun {
 
     private void changed(ClusterEvent event) {
         int crashed = cluster.crashed.get(model.numberAt(event.identity().gossipAddress())) ? 1 : 0;
-        if (event instanceof ClusterEvent.MemberAlive) {
-            live++;
-            deaths -= crashed;
-        } else if (event instanceof ClusterEvent.MemberDead) {
-            live--;
-            deaths += crashed;
-            falseDeaths += 1 - crashed;
-        } else if (event instanceof ClusterEvent.KeysChanged keys) {
-            wholeStates += keys.maxVersion() == model.firstVersion() ? 1 : 0;
-            knowingTheWrite += keys.maxVersion() > model.firstVersion() ? 1 : 0;
+        switch (event) {
+            case ClusterEvent.MemberAlive _ -> {
+                live++;
+                deaths -= crashed;
+            }
+            case ClusterEvent.MemberDead _ -> {
+                live--;
+                deaths += crashed;
+                falseDeaths += 1 - crashed;
+            }
+            case ClusterEvent.KeysChanged keys -> {
+                wholeStates += keys.maxVersion() == model.firstVersion() ? 1 : 0;
+                knowingTheWrite += keys.maxVersion() > model.firstVersion() ? 1 : 0;
+            }
+            case ClusterEvent.MemberJoined _, ClusterEvent.MemberLeft _, ClusterEvent.MemberRemoved _ -> {}
         }
     }
 }

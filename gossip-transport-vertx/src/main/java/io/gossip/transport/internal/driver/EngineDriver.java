@@ -296,31 +296,28 @@ public final class EngineDriver {
     }
 
     private void dispatch(Effect effect) {
-        if (effect instanceof Effect.Send || effect instanceof Effect.Changed) {
-            return; // already handled
-        }
-        if (effect instanceof Effect.LiveNodesChanged changed) {
-            listeners.liveNodes.publish(changed.liveNodes());
-        } else if (effect instanceof Effect.Tunnel copy) {
-            Objects.requireNonNull(tunnel).send(copy.target(), copy.port(), copy.datagram());
-        } else if (effect instanceof Effect.WakeLater later) {
-            timers.set(1 + TimeUnit.NANOSECONDS.toMillis(later.delayNanos()), () -> handle(new Input.Woken()));
-        } else if (effect instanceof Effect.KnowledgeSettled settled) {
-            Promise<Set<NodeIdentity>> waiting = pendingAcks.remove(settled.id());
-            if (waiting != null) {
-                waiting.complete(settled.missing());
+        switch (effect) {
+            case Effect.Send _, Effect.Changed _ -> {} // already handled
+            case Effect.LiveNodesChanged changed -> listeners.liveNodes.publish(changed.liveNodes());
+            case Effect.Tunnel copy -> Objects.requireNonNull(tunnel).send(copy.target(), copy.port(), copy.datagram());
+            case Effect.WakeLater later ->
+                timers.set(1 + TimeUnit.NANOSECONDS.toMillis(later.delayNanos()), () -> handle(new Input.Woken()));
+            case Effect.KnowledgeSettled settled -> {
+                Promise<Set<NodeIdentity>> waiting = pendingAcks.remove(settled.id());
+                if (waiting != null) {
+                    waiting.complete(settled.missing());
+                }
             }
-        } else if (effect instanceof Effect.CatchUpSuggested) {
-            listeners.catchUp.publish(NodeEvents.Signal.RAISED);
-        } else if (effect instanceof Effect.Refused refused) {
-            rateLimitedLog.log(Level.WARNING, refused.malformed().error(), () -> NodeActivityLogger.text(refused));
-        } else if (effect instanceof Effect.Notice notice) {
-            logger.log(Level.WARNING, ErrorTextSanitizer.oneLine(notice.text()));
-            if (notice.kind() == Effect.Notice.Kind.SUPERSEDED) {
-                withState(Map.of(), ClusterAccess::stats).onSuccess(stats -> health.setDisplaced(stats.superseded()));
+            case Effect.CatchUpSuggested _ -> listeners.catchUp.publish(NodeEvents.Signal.RAISED);
+            case Effect.Refused refused ->
+                rateLimitedLog.log(Level.WARNING, refused.malformed().error(), () -> NodeActivityLogger.text(refused));
+            case Effect.Notice notice -> {
+                logger.log(Level.WARNING, ErrorTextSanitizer.oneLine(notice.text()));
+                if (notice.kind() == Effect.Notice.Kind.SUPERSEDED) {
+                    withState(Map.of(), ClusterAccess::stats)
+                            .onSuccess(stats -> health.setDisplaced(stats.superseded()));
+                }
             }
-        } else {
-            throw new AssertionError("unhandled effect: " + effect);
         }
     }
 

@@ -70,41 +70,42 @@ public final class NodeActivityLogger {
 
     private void changed(ClusterEvent event) {
         NodeIdentity member = event.identity();
-        if (event instanceof ClusterEvent.MemberJoined) {
-            neverLive.add(member);
-            logChange(member, "was discovered");
-        } else if (event instanceof ClusterEvent.MemberAlive) {
-            logChange(member, neverLive.remove(member) ? "joined, is alive" : "is alive again");
-        } else if (event instanceof ClusterEvent.MemberDead dead) {
-            logChange(
-                    member,
-                    "is dead"
-                            + (dead.phi().isEmpty()
-                                    ? ""
-                                    : ", phi " + rounded(dead.phi().getAsDouble())));
-        } else if (event instanceof ClusterEvent.MemberLeft) {
-            logChange(member, "left");
-        } else if (event instanceof ClusterEvent.MemberRemoved) {
-            logChange(member, "removed");
-            neverLive.remove(member);
-        } else if (event instanceof ClusterEvent.KeysChanged keys) {
-            if (keys.reset()) {
-                boolean isEvicted = keys.maxVersion() == 0 && keys.lastGcVersion() == 0;
+        switch (event) {
+            case ClusterEvent.MemberJoined _ -> {
+                neverLive.add(member);
+                logChange(member, "was discovered");
+            }
+            case ClusterEvent.MemberAlive _ ->
+                logChange(member, neverLive.remove(member) ? "joined, is alive" : "is alive again");
+            case ClusterEvent.MemberDead dead ->
                 logChange(
                         member,
-                        isEvicted
-                                ? "has its keys evicted at the state limit"
-                                : "was reset, its keys are fetched again");
+                        "is dead"
+                                + (dead.phi().isEmpty()
+                                        ? ""
+                                        : ", phi " + rounded(dead.phi().getAsDouble())));
+            case ClusterEvent.MemberLeft _ -> logChange(member, "left");
+            case ClusterEvent.MemberRemoved _ -> {
+                logChange(member, "removed");
+                neverLive.remove(member);
             }
-            if (logger.isLoggable(Level.DEBUG)) {
-                logKeys(
-                        member,
-                        keys.changes().stream()
-                                .filter(change -> !ReservedKeys.isSecret(change.key()))
-                                .toList());
+            case ClusterEvent.KeysChanged keys -> {
+                if (keys.reset()) {
+                    boolean isEvicted = keys.maxVersion() == 0 && keys.lastGcVersion() == 0;
+                    logChange(
+                            member,
+                            isEvicted
+                                    ? "has its keys evicted at the state limit"
+                                    : "was reset, its keys are fetched again");
+                }
+                if (logger.isLoggable(Level.DEBUG)) {
+                    logKeys(
+                            member,
+                            keys.changes().stream()
+                                    .filter(change -> !ReservedKeys.isSecret(change.key()))
+                                    .toList());
+                }
             }
-        } else {
-            throw new AssertionError("unhandled event: " + event + "; please report this bug");
         }
     }
 

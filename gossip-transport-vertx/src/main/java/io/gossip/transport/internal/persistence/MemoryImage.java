@@ -32,23 +32,17 @@ public final class MemoryImage {
      * @param record the change
      */
     public void add(MemberRecord record) {
-        if (record instanceof MemberRecord.OwnedBy owned) {
-            owner = Optional.of(owned.owner());
-        } else if (record instanceof MemberRecord.GenerationUsed used) {
-            raise(used.generation());
-        } else if (record instanceof MemberRecord.KeySet set) {
-            keys.remove(set.key().key()); // the key written last stands at the end
-            keys.put(set.key().key(), set.key());
-        } else if (record instanceof MemberRecord.KeyGone gone) {
-            keys.remove(gone.key());
-        } else if (record instanceof MemberRecord.OnlyKeys only) {
-            keys.keySet().retainAll(only.keys());
-        } else if (record instanceof MemberRecord.Configured initial) {
-            configured = initial.keyValues();
-        } else if (record instanceof MemberRecord.PeersKnown known) {
-            peers = known.peers();
-        } else {
-            throw new AssertionError("unhandled record: " + record.getClass().getName() + "; please report this bug");
+        switch (record) {
+            case MemberRecord.OwnedBy owned -> owner = Optional.of(owned.owner());
+            case MemberRecord.GenerationUsed used -> raise(used.generation());
+            case MemberRecord.KeySet set -> {
+                keys.remove(set.key().key()); // the key written last stands at the end
+                keys.put(set.key().key(), set.key());
+            }
+            case MemberRecord.KeyGone gone -> keys.remove(gone.key());
+            case MemberRecord.OnlyKeys only -> keys.keySet().retainAll(only.keys());
+            case MemberRecord.Configured initial -> configured = initial.keyValues();
+            case MemberRecord.PeersKnown known -> peers = known.peers();
         }
     }
 

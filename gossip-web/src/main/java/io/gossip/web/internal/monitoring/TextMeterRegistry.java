@@ -40,18 +40,19 @@ public final class TextMeterRegistry extends SimpleMeterRegistry {
     private static void write(Meter meter, Map<String, StringBuilder> families) {
         Meter.Id id = meter.getId();
         String name = suffixed(id.getName().replace('.', '_'), Objects.requireNonNullElse(id.getBaseUnit(), ""));
-        if (meter instanceof Gauge gauge) {
-            sample(family(families, name, "gauge", id), name, id, gauge.value());
-        } else if (meter instanceof FunctionCounter counter) {
-            String total = suffixed(name, "total");
-            sample(family(families, total, "counter", id), total, id, counter.count());
-        } else if (meter instanceof Timer timer) {
-            StringBuilder summary = family(families, name, "summary", id);
-            sample(summary, name + "_count", id, (double) timer.count());
-            sample(summary, name + "_sum", id, timer.totalTime(TimeUnit.SECONDS));
-            sample(family(families, name + "_max", "gauge", id), name + "_max", id, timer.max(TimeUnit.SECONDS));
-        } else {
-            throw new IllegalStateException("cannot write the meter " + id + "; please report this bug");
+        switch (meter) {
+            case Gauge gauge -> sample(family(families, name, "gauge", id), name, id, gauge.value());
+            case FunctionCounter counter -> {
+                String total = suffixed(name, "total");
+                sample(family(families, total, "counter", id), total, id, counter.count());
+            }
+            case Timer timer -> {
+                StringBuilder summary = family(families, name, "summary", id);
+                sample(summary, name + "_count", id, (double) timer.count());
+                sample(summary, name + "_sum", id, timer.totalTime(TimeUnit.SECONDS));
+                sample(family(families, name + "_max", "gauge", id), name + "_max", id, timer.max(TimeUnit.SECONDS));
+            }
+            default -> throw new IllegalStateException("cannot write the meter " + id + "; please report this bug");
         }
     }
 

@@ -86,24 +86,25 @@ class InterestTableTest {
     }
 
     private Object read(Interest interest, ProviderIndex index) {
-        if (interest instanceof Interest.Keys keys) {
-            return view.member(keys.nodeId().orElse("self"))
-                    .map(member -> List.of(member.identity(), List.copyOf(member.entries(keys.prefix()))));
-        } else if (interest instanceof Interest.Offers offers) {
-            return offers.service().map(index::offers).orElseGet(index::offers);
-        } else if (interest instanceof Interest.Providers providers) {
-            return view.owners(providers.service(), "key", 9).stream()
-                    .map(owner -> List.of(
-                            owner, view.member(owner.member()).orElseThrow().zone()))
-                    .toList();
-        }
-        return view.members().stream()
-                .map(member -> List.of(
-                        member.identity(),
-                        member.state(),
-                        member.service(),
-                        List.copyOf(member.entries(ReservedKeys.PREFIX))))
-                .toList();
+        return switch (interest) {
+            case Interest.Keys keys ->
+                view.member(keys.nodeId().orElse("self"))
+                        .map(member -> List.of(member.identity(), List.copyOf(member.entries(keys.prefix()))));
+            case Interest.Offers offers -> offers.service().map(index::offers).orElseGet(index::offers);
+            case Interest.Providers providers ->
+                view.owners(providers.service(), "key", 9).stream()
+                        .map(owner -> List.of(
+                                owner, view.member(owner.member()).orElseThrow().zone()))
+                        .toList();
+            case Interest.Anything _, Interest.Members _ ->
+                view.members().stream()
+                        .map(member -> List.of(
+                                member.identity(),
+                                member.state(),
+                                member.service(),
+                                List.copyOf(member.entries(ReservedKeys.PREFIX))))
+                        .toList();
+        };
     }
 
     @Test

@@ -5,7 +5,19 @@ import io.gossip.consistent.internal.group.RaftGroupNameFormat;
 import io.gossip.consistent.internal.message.ConsistentDataMessage;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Accept;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Accepted;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Call;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.FlushReply;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.FlushRequest;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Forward;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Forwarded;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.GroupExists;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.ListReply;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.ListRequest;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.LockGranted;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Prepare;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.Promise;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Raft;
+import io.gossip.consistent.internal.message.ConsistentDataMessage.Reply;
 import io.gossip.consistent.internal.message.ConsistentDataMessage.StartReplica;
 import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
@@ -40,37 +52,54 @@ public final class BootstrapInvariants {
 
     /** Notes any message of a process. {@code majority} is that of its {@code expected-members}. */
     public void sent(String sender, int majority, ConsistentDataMessage message) {
-        if (message instanceof Promise promise) {
-            keepPromise(sender, promise.ballot(), message);
-            check(
-                    promise.accepted().equals(accepted.getOrDefault(sender, PaxosBallot.NONE)),
-                    sender,
-                    message,
-                    "hides what it has accepted");
-            round(promise.ballot()).promises.put(sender, promise);
-        } else if (message instanceof Accept accept) {
-            Round round = round(accept.ballot());
-            round.proposals.add(accept.initialVoters());
-            check(
-                    round.proposals.size() == 1
-                            && supporters(round.promises.values(), accept.initialVoters()) >= majority,
-                    sender,
-                    message,
-                    "no majority of the promises allows");
-        } else if (message instanceof Accepted response) {
-            keepPromise(sender, response.ballot(), message);
-            accepted.put(sender, response.ballot());
-            round(response.ballot()).acceptors.add(sender);
-        } else if (message instanceof StartReplica start
-                && start.admission() == 0
-                && RaftGroupNameFormat.restarts(start.initialVoters().group()) == 0) {
-            check(
-                    rounds.values().stream()
-                            .anyMatch(round -> round.proposals.contains(start.initialVoters())
-                                    && round.acceptors.size() >= majority),
-                    sender,
-                    message,
-                    "no majority has accepted");
+        switch (message) {
+            case Promise promise -> {
+                keepPromise(sender, promise.ballot(), message);
+                check(
+                        promise.accepted().equals(accepted.getOrDefault(sender, PaxosBallot.NONE)),
+                        sender,
+                        message,
+                        "hides what it has accepted");
+                round(promise.ballot()).promises.put(sender, promise);
+            }
+            case Accept accept -> {
+                Round round = round(accept.ballot());
+                round.proposals.add(accept.initialVoters());
+                check(
+                        round.proposals.size() == 1
+                                && supporters(round.promises.values(), accept.initialVoters()) >= majority,
+                        sender,
+                        message,
+                        "no majority of the promises allows");
+            }
+            case Accepted response -> {
+                keepPromise(sender, response.ballot(), message);
+                accepted.put(sender, response.ballot());
+                round(response.ballot()).acceptors.add(sender);
+            }
+            case StartReplica start
+            when start.admission() == 0
+                    && RaftGroupNameFormat.restarts(start.initialVoters().group()) == 0 ->
+                check(
+                        rounds.values().stream()
+                                .anyMatch(round -> round.proposals.contains(start.initialVoters())
+                                        && round.acceptors.size() >= majority),
+                        sender,
+                        message,
+                        "no majority has accepted");
+            case Prepare _,
+                    GroupExists _,
+                    StartReplica _,
+                    Raft _,
+                    Call _,
+                    Reply _,
+                    LockGranted _,
+                    Forward _,
+                    Forwarded _,
+                    ListRequest _,
+                    ListReply _,
+                    FlushRequest _,
+                    FlushReply _ -> {}
         }
     }
 

@@ -7,7 +7,9 @@ import io.gossip.consistent.internal.state.StateMachineSnapshotEntry;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.CachedResponse;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Counter;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.LockEntry;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.MapEntry;
 import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.SessionEntry;
+import io.gossip.consistent.internal.state.StateMachineSnapshotEntry.Time;
 import io.gossip.explorer.invariant.Log;
 import io.gossip.explorer.invariant.ReplicaView;
 import io.gossip.junit.internal.disk.FlushedFile;
@@ -150,14 +152,15 @@ final class LiveReplica implements ReplicaView {
         for (List<StateMachineSnapshotEntry> chunk : machine.snapshot()) {
             for (StateMachineSnapshotEntry item : chunk) {
                 long place = 0;
-                if (item instanceof Counter counter && counter.value() == 0) {
-                    continue;
-                } else if (item instanceof SessionEntry entry) {
-                    session = entry.id();
-                } else if (item instanceof CachedResponse) {
-                    place = session;
-                } else if (item instanceof LockEntry request) {
-                    place = queues.merge(request.lock(), 1, Integer::sum);
+                switch (item) {
+                    case Counter counter
+                    when counter.value() == 0 -> {
+                        continue;
+                    }
+                    case SessionEntry entry -> session = entry.id();
+                    case CachedResponse _ -> place = session;
+                    case LockEntry request -> place = queues.merge(request.lock(), 1, Integer::sum);
+                    case Time _, MapEntry _, Counter _ -> {}
                 }
                 long hash = (place * GOLDEN_RATIO + item.hashCode()) * GOLDEN_RATIO;
                 sum += hash ^ (hash >>> Integer.SIZE);

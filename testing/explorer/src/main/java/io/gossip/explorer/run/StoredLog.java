@@ -2,6 +2,7 @@
 package io.gossip.explorer.run;
 
 import io.gossip.consistent.internal.message.StorageCodec;
+import io.gossip.consistent.internal.message.StoredGroup;
 import io.gossip.consistent.internal.message.StoredRecord;
 import io.gossip.explorer.invariant.Log;
 import io.gossip.junit.internal.disk.FlushedFile;
@@ -67,21 +68,27 @@ final class StoredLog implements Log {
     }
 
     private void add(StoredRecord record) {
-        if (record instanceof StoredRecord.Appended appended) {
-            if (appended.entry().getIndex() > lastIndex() + 1) {
-                identity = null; // no start could use a file with a gap
-                return;
+        switch (record) {
+            case StoredRecord.Appended appended -> {
+                if (appended.entry().getIndex() > lastIndex() + 1) {
+                    identity = null; // no start could use a file with a gap
+                    return;
+                }
+                terms.subList((int) (appended.entry().getIndex() - snapshotIndex), terms.size())
+                        .clear();
+                terms.add(appended.entry().getTerm());
             }
-            terms.subList((int) (appended.entry().getIndex() - snapshotIndex), terms.size())
-                    .clear();
-            terms.add(appended.entry().getTerm());
-        } else if (record instanceof StoredRecord.Term stored) {
-            term = stored;
-        } else if (record instanceof StoredRecord.Snapshot snapshot) {
-            snapshotIndex = snapshot.index();
-            terms.set(0, snapshot.term());
-        } else if (record instanceof StoredRecord.Replica replica) {
-            identity = replica;
+            case StoredRecord.Term stored -> term = stored;
+            case StoredRecord.Snapshot snapshot -> {
+                snapshotIndex = snapshot.index();
+                terms.set(0, snapshot.term());
+            }
+            case StoredRecord.Replica replica -> identity = replica;
+            case StoredGroup _,
+                    StoredRecord.State _,
+                    StoredRecord.Committed _,
+                    StoredRecord.Retired _,
+                    StoredRecord.Origin _ -> {}
         }
     }
 
