@@ -78,7 +78,7 @@ final class EventLoopProbe {
     }
 
     long threadId() {
-        return thread.getId();
+        return thread.threadId();
     }
 
     private void tick() {

@@ -11,7 +11,7 @@ import io.gossip.web.WebFixture;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URL;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -186,7 +186,8 @@ class DashboardResourcesTest {
         web.node.with(member(SELF, MemberState.LIVE, 1));
         web.start();
 
-        var connection = new URL("http://127.0.0.1:" + web.port() + "/").openConnection();
+        var connection =
+                URI.create("http://127.0.0.1:" + web.port() + "/").toURL().openConnection();
         try (InputStream body = connection.getInputStream()) {
             assertThat(new String(body.readAllBytes(), UTF_8)).startsWith("{\"cluster_id\":");
         }
