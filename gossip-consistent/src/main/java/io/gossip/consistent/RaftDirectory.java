@@ -99,7 +99,7 @@ final class RaftDirectory implements ConsistentDirectory {
         return fetch(query, report -> {
             List<Listing.Row> rows = report.listing().rows();
             String next = report.listing().hasMore() && !rows.isEmpty()
-                    ? rows.get(rows.size() - 1).name()
+                    ? rows.getLast().name()
                     : null;
             return new Page<>(
                     environment.nodeId(report.source()), rows.stream().map(item).toList(), next);

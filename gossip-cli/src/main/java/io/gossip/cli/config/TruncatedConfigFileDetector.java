@@ -55,7 +55,7 @@ public final class TruncatedConfigFileDetector {
     private Optional<String> missing(ParsedConfigFile wanted) {
         List<ConfigKey> before = keys(running);
         List<ConfigKey> now = keys(wanted);
-        ConfigKey last = now.get(now.size() - 1);
+        ConfigKey last = now.getLast();
         List<ConfigKey> followed = before.subList(before.indexOf(last) + 1, before.size());
         if (before.contains(last) && !followed.isEmpty() && followed.stream().noneMatch(now::contains)) {
             return Optional.of("the file ends with " + last.name() + ", which "

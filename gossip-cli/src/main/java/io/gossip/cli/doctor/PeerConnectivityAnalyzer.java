@@ -65,8 +65,7 @@ final class PeerConnectivityAnalyzer {
                     "if the member has just started, run the doctor again. Otherwise, allow UDP from "
                             + self.gossipAddress() + " to " + theirs);
         } else {
-            NodeIdentity known =
-                    examinedMemberEntries.get(examinedMemberEntries.size() - 1).identity();
+            NodeIdentity known = examinedMemberEntries.getLast().identity();
             // If the peer knows only an earlier generation, a still higher one would not reach it either.
             String remedy = Long.compareUnsigned(known.generation(), self.generation()) < 0
                     ? "allow UDP from " + self.gossipAddress() + " to " + theirs

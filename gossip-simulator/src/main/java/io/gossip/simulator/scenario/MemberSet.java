@@ -104,7 +104,7 @@ public record MemberSet(List<Range> ranges) {
 
     /** {@return the highest number, or 0 if the set is empty} */
     public int greatest() {
-        return ranges.isEmpty() ? 0 : ranges.get(ranges.size() - 1).to();
+        return ranges.isEmpty() ? 0 : ranges.getLast().to();
     }
 
     /**

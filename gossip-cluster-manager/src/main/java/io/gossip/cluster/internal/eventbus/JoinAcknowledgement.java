@@ -62,7 +62,7 @@ public record JoinAcknowledgement(int members, int liteMembers, List<String> joi
         if (!COUNT.matcher(fields.get(0)).matches()) {
             return NONE;
         }
-        Matcher lite = LITE_COUNT.matcher(fields.get(fields.size() - 1));
+        Matcher lite = LITE_COUNT.matcher(fields.getLast());
         boolean hasLite = lite.matches();
         return new JoinAcknowledgement(
                 Integer.parseInt(fields.get(0)),

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ final class CallWindow {
     private final Deque<Call<?>> queue = new ArrayDeque<>();
 
     /** By request number, in ascending order. */
-    private final Map<Long, Call<?>> inFlight = new LinkedHashMap<>();
+    private final SequencedMap<Long, Call<?>> inFlight = new LinkedHashMap<>();
 
     private int calls;
     private long characters;
@@ -35,7 +35,7 @@ final class CallWindow {
 
     /** {@return the lowest number in flight, which must exist} */
     long oldestNumber() {
-        return inFlight.keySet().iterator().next();
+        return inFlight.sequencedKeySet().getFirst();
     }
 
     @Nullable

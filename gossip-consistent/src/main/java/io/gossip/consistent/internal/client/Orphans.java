@@ -41,7 +41,7 @@ final class Orphans {
             }
         }
         while (!calls.isEmpty()) {
-            Call<?> call = calls.remove(calls.size() - 1);
+            Call<?> call = calls.removeLast();
             if (!call.response.isDone()) {
                 window.requeue(call);
             }

@@ -23,8 +23,8 @@ import io.gossip.consistent.internal.storage.Journal;
 import io.gossip.consistent.internal.storage.StoredReplica;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ final class LocalReplica {
     private final Runnable onStopped;
 
     /** The last admission in each group, oldest group first. A member without a log may return to a group that it has left. */
-    private final Map<String, Long> lastAdmissions = new LinkedHashMap<>();
+    private final SequencedMap<String, Long> lastAdmissions = new LinkedHashMap<>();
 
     private ReplicaState state = new None();
     private @Nullable CompletableFuture<Void> seedSearch;
@@ -169,7 +169,7 @@ final class LocalReplica {
         }
         lastAdmissions.put(initialVoters.group(), admission);
         if (lastAdmissions.size() > MAX_FORMER_GROUPS) {
-            lastAdmissions.remove(lastAdmissions.keySet().iterator().next());
+            lastAdmissions.pollFirstEntry();
         }
         storeCommitted();
         becomeNone();

@@ -95,7 +95,7 @@ final class BatchPacer {
         long wanted = fittingBytes < bytes
                 ? Math.min(fittingBytes, limitBytes * 3 / 4)
                 : Math.max(limitBytes, Math.min(fittingBytes, 2 * limitBytes));
-        limitBytes = Math.max(MIN_LIMIT_BYTES, Math.min(wanted, MAX_LIMIT_BYTES));
+        limitBytes = Math.clamp(wanted, MIN_LIMIT_BYTES, MAX_LIMIT_BYTES);
         if (wanted < MIN_LIMIT_BYTES) {
             shortestNanos = Long.MAX_VALUE;
         }

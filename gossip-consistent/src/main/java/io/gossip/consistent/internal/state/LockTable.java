@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -32,7 +33,7 @@ final class LockTable {
     }
 
     /** The first request in each queue holds the lock. */
-    private final Map<String, Set<LockRequest>> queues = new LinkedHashMap<>();
+    private final Map<String, SequencedSet<LockRequest>> queues = new LinkedHashMap<>();
 
     private final Map<Long, SessionRequests> sessions = new HashMap<>();
     private final NameIndex names = new NameIndex();
@@ -84,7 +85,7 @@ final class LockTable {
     }
 
     private void dequeue(LockRequest request) {
-        Set<LockRequest> queue = queues.get(request.lock);
+        SequencedSet<LockRequest> queue = queues.get(request.lock);
         if (queue != null && queue.remove(request) && queue.isEmpty()) {
             queues.remove(request.lock);
             names.remove(request.lock);
@@ -92,9 +93,9 @@ final class LockTable {
     }
 
     private void grant(String lock, long token) {
-        Set<LockRequest> queue = queues.get(lock);
+        SequencedSet<LockRequest> queue = queues.get(lock);
         if (queue != null) {
-            LockRequest next = queue.iterator().next();
+            LockRequest next = queue.getFirst();
             if (requestsOf(next.session).tokens.putIfAbsent(next, token) == null) {
                 listener.granted(next.session, next.number, token);
             }
@@ -131,8 +132,8 @@ final class LockTable {
         return names.page(
                 query,
                 (label, lock) -> {
-                    Set<LockRequest> queue = Objects.requireNonNull(queues.get(lock));
-                    LockRequest first = queue.iterator().next();
+                    SequencedSet<LockRequest> queue = Objects.requireNonNull(queues.get(lock));
+                    LockRequest first = queue.getFirst();
                     return new Listing.Row(
                             label,
                             owner.apply(first.session),

@@ -150,7 +150,7 @@ public final class HearsayTable {
     }
 
     private void drop(Candidate candidate) {
-        Candidate last = candidates.remove(candidates.size() - 1);
+        Candidate last = candidates.removeLast();
         if (last != candidate) {
             candidates.set(candidate.index, last);
             last.index = candidate.index;

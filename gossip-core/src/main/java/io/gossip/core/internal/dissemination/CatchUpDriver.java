@@ -16,6 +16,7 @@ import io.gossip.core.wire.ProtocolVersion;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Fetches the versions that a peer has and this node lacks, with back-to-back requests. The time that a joining member
@@ -55,7 +56,7 @@ public final class CatchUpDriver {
     private final CatchUpRetryBudget retries = new CatchUpRetryBudget();
 
     /** The time of the last SYN to each address that has not responded to it. */
-    private final Map<GossipAddress, Long> unanswered = new LinkedHashMap<>();
+    private final SequencedMap<GossipAddress, Long> unanswered = new LinkedHashMap<>();
 
     private final Map<GossipAddress, PeerCatchUpState> transfers = new LinkedHashMap<>();
     private int bytesLeft;
@@ -90,7 +91,7 @@ public final class CatchUpDriver {
         unanswered.remove(target); // moves it to the end of the insertion order
         unanswered.put(target, effects.nowNanos());
         if (unanswered.size() > MAX_UNANSWERED) {
-            unanswered.remove(unanswered.keySet().iterator().next());
+            unanswered.pollFirstEntry();
         }
     }
 

@@ -10,7 +10,7 @@ import io.gossip.core.state.NodeDelta;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ final class PeerPathMtuState {
     private final List<InFlight> inFlight = new ArrayList<>();
 
     /** By owner, the least recently tried first; at most {@link #MAX_OVER_BUDGET}. */
-    private final Map<NodeIdentity, Tries> tries = new LinkedHashMap<>();
+    private final SequencedMap<NodeIdentity, Tries> tries = new LinkedHashMap<>();
 
     private PathMtuSearch size;
     private boolean isLastJudged;
@@ -172,7 +172,7 @@ final class PeerPathMtuState {
         tries.remove(entry.node().identity());
         tries.put(entry.node().identity(), current);
         if (tries.size() > MAX_OVER_BUDGET) {
-            tries.remove(tries.keySet().iterator().next());
+            tries.pollFirstEntry();
         }
         boolean isStuck = !current.isReported
                 && current.count >= TRIES_BEFORE_WARNING

@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -44,7 +44,7 @@ final class PeerPathMtuTable {
     private final UnaryOperator<String> describeKey;
 
     /** The least recently used first. */
-    private final Map<GossipAddress, PeerPathMtuState> paths = new LinkedHashMap<>();
+    private final SequencedMap<GossipAddress, PeerPathMtuState> paths = new LinkedHashMap<>();
 
     PeerPathMtuTable(
             MemberLifecycleRegistry members,
@@ -170,7 +170,7 @@ final class PeerPathMtuTable {
         path.sent(delta, bytes, wasFull, wasOverBudget, counters.rounds, effects.nowNanos());
         paths.put(peer, path);
         if (paths.size() > MAX_PATHS) {
-            paths.remove(paths.keySet().iterator().next());
+            paths.pollFirstEntry();
         }
     }
 }

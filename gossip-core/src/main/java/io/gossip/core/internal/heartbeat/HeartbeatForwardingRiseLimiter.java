@@ -119,7 +119,7 @@ public final class HeartbeatForwardingRiseLimiter {
         long rise = stated - markedHeartbeat[member];
         if (marked[member] && rise > 0) {
             long millis = elapsedNanos / 1_000_000;
-            perSecond[member] = (int) Math.max(1, Math.min(MAX_PER_SECOND, (long) (rise * 1_000.0 / millis)));
+            perSecond[member] = (int) Math.clamp((long) (rise * 1_000.0 / millis), 1, MAX_PER_SECOND);
         }
         marked[member] = true;
         markedHeartbeat[member] = stated;

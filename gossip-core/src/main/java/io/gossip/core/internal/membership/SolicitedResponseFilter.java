@@ -4,14 +4,14 @@ package io.gossip.core.internal.membership;
 import io.gossip.core.engine.GossipConfig;
 import io.gossip.core.identity.GossipAddress;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Supplier;
 
 /** Accepts responses only from addresses that were recently sent a request. It is disabled by default. */
 public final class SolicitedResponseFilter {
     private static final int CAPACITY = 4_096;
 
-    private final Map<GossipAddress, Long> askedAt = new LinkedHashMap<>();
+    private final SequencedMap<GossipAddress, Long> askedAt = new LinkedHashMap<>();
     private final Supplier<GossipConfig> config;
 
     public SolicitedResponseFilter(Supplier<GossipConfig> config) {
@@ -25,7 +25,7 @@ public final class SolicitedResponseFilter {
         askedAt.remove(target); // moves it to the end of the insertion order
         askedAt.put(target, nowNanos);
         if (askedAt.size() > CAPACITY) {
-            askedAt.remove(askedAt.keySet().iterator().next());
+            askedAt.pollFirstEntry();
         }
     }
 

@@ -62,7 +62,7 @@ final class UnverifiedMemberSet {
         if (member.unverifiedPosition() < 0) {
             return;
         }
-        TrackedMember last = members.remove(members.size() - 1);
+        TrackedMember last = members.removeLast();
         if (last != member) {
             members.set(member.unverifiedPosition(), last);
             last.moveToUnverifiedPosition(member.unverifiedPosition());

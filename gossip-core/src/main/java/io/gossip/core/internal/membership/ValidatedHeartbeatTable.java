@@ -35,7 +35,7 @@ public final class ValidatedHeartbeatTable {
     // One increment per round and one per message. In a handshake, one side receives one message and the other two.
     private static int usualPerSecond(GossipConfig config) {
         double roundsPerSecond = 1e9 / config.gossipInterval().toNanos();
-        return (int) Math.max(1, Math.min(1_000_000, (1 + 3 * config.fanout()) * roundsPerSecond));
+        return (int) Math.clamp((1 + 3 * config.fanout()) * roundsPerSecond, 1, 1_000_000);
     }
 
     void reconfigure(GossipConfig wanted, List<TrackedMember> all, long nowNanos) {

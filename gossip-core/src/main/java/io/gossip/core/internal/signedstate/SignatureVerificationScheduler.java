@@ -12,7 +12,7 @@ import io.gossip.core.state.VersionedValue;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 
 /**
  * Schedules the verification of copies, if signatures are required. A copy that ends with a signature is verified
@@ -34,7 +34,7 @@ public final class SignatureVerificationScheduler {
     private final MemberLifecycleRegistry members;
     private final EffectBuffer effects;
     private final Map<NodeIdentity, MemberStateSignatureVerifier> verifiers = new LinkedHashMap<>();
-    private final Set<MemberStateSignatureVerifier> due = new LinkedHashSet<>();
+    private final SequencedSet<MemberStateSignatureVerifier> due = new LinkedHashSet<>();
 
     public SignatureVerificationScheduler(MemberLifecycleRegistry members, EffectBuffer effects) {
         this.members = members;
@@ -110,7 +110,7 @@ public final class SignatureVerificationScheduler {
 
     public void stepEnds(long nowNanos) {
         for (int i = 0; i < MAX_PER_STEP && !due.isEmpty(); i++) {
-            MemberStateSignatureVerifier verifier = due.iterator().next();
+            MemberStateSignatureVerifier verifier = due.getFirst();
             if (!isForgotten(verifier)) {
                 verifier.verify(members.config(), nowNanos);
                 members.keysChanged(verifier.member, nowNanos);

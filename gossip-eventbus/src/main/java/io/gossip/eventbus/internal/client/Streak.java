@@ -65,7 +65,7 @@ final class Streak {
             strikes++;
         }
         successesAtError = totals.successes;
-        failingUntil = now + Math.max(MIN_BACK_OFF_NANOS, Math.min(MAX_BACK_OFF_NANOS, 2 * (now - firstErrorAt)));
+        failingUntil = now + Math.clamp(2 * (now - firstErrorAt), MIN_BACK_OFF_NANOS, MAX_BACK_OFF_NANOS);
     }
 
     /** Records an early cancellation, and returns whether it is credibly the caller's. A provider's resets look the same. */

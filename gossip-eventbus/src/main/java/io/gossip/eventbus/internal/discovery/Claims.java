@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ final class Claims {
     private final List<Claim> claims = new ArrayList<>();
 
     /** The servers of ended claims, which may still have requests when their owner ends. */
-    private final Map<HttpServer, Claim> retired = new LinkedHashMap<>();
+    private final SequencedMap<HttpServer, Claim> retired = new LinkedHashMap<>();
 
     private final DrainedNames drainedNames;
 
@@ -55,7 +56,7 @@ final class Claims {
         apply(claim, ClaimState.Event.SETTLE);
         claim.servers.forEach(server -> retired.put(server, claim));
         while (retired.size() > MAX_RETIRED) {
-            retired.remove(retired.keySet().iterator().next());
+            retired.pollFirstEntry();
         }
     }
 

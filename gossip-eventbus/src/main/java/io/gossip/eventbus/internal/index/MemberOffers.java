@@ -76,8 +76,7 @@ final class MemberOffers {
         List<Parsed> all = new ArrayList<>();
         for (KeyMutation entry : member.entries(OfferKey.PREFIX)) {
             if (entry.status() != EntryStatus.TOMBSTONE) {
-                Listing previous =
-                        all.isEmpty() ? null : all.get(all.size() - 1).listing();
+                Listing previous = all.isEmpty() ? null : all.getLast().listing();
                 all.add(parse(member.identity(), entry, earlier, previous));
             }
         }

@@ -53,7 +53,7 @@ final class ClientClose {
     void begin(Duration grace) {
         onClose.run();
         if (!isShared && !closed.isComplete() && closed instanceof Promise<?> promise) {
-            long graceMillis = Math.max(0, Math.min(TimeUnit.MILLISECONDS.convert(grace), Long.MAX_VALUE / 2));
+            long graceMillis = Math.clamp(TimeUnit.MILLISECONDS.convert(grace), 0, Long.MAX_VALUE / 2);
             TimerHandle timer = timers.setTimer(graceMillis + LIMIT_MILLIS, promise::tryComplete);
             closed.onComplete(done -> timer.cancel());
         }

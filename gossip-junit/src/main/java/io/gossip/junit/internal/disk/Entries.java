@@ -22,7 +22,7 @@ final class Entries {
 
     /** {@return the entries, sorted by name} */
     Map<String, Inode> current() {
-        return versions.get(versions.size() - 1);
+        return versions.getLast();
     }
 
     /** {@return the entries as of the last flush} */

@@ -87,7 +87,7 @@ public record MessagingAdvertisement(
                 .distinct()
                 .toList();
         long limit = valueOr(json, "maxPayload", Number.class, UNLIMITED).longValue();
-        int maxPayloadBytes = (int) Math.min(UNLIMITED, Math.max(0, limit));
+        int maxPayloadBytes = Math.clamp(limit, 0, UNLIMITED);
         return new MessagingAdvertisement(address, run, isProxy, proxies, maxPayloadBytes);
     }
 

@@ -124,7 +124,7 @@ public final class HtmlReport {
         for (int i = 0; i < points.size(); i += stride) {
             some.add(points.get(i));
         }
-        some.add(points.get(points.size() - 1));
+        some.add(points.getLast());
         return some;
     }
 

@@ -81,7 +81,7 @@ public final class SummaryText {
     private void spread(Spread spread) {
         List<Point> points = spread.points();
         if (!points.isEmpty()) {
-            Point last = points.get(points.size() - 1);
+            Point last = points.getLast();
             line(
                     "  write '%s' at %.1f s: reached 50 %% of members after %.2f s, and %.1f %% after %.2f s",
                     spread.label(), spread.atSeconds(), timeOfHalf(points), 100 * last.y(), last.x());

@@ -134,8 +134,8 @@ public final class DetectionStudy {
             missed += members - 1 - detectionTimes.size();
             all.addAll(detectionTimes);
             if (!detectionTimes.isEmpty()) {
-                firsts.add(detectionTimes.get(0));
-                double last = detectionTimes.get(detectionTimes.size() - 1);
+                firsts.add(detectionTimes.getFirst());
+                double last = detectionTimes.getLast();
                 lastSeconds = Double.isNaN(lastSeconds) ? last : Math.max(lastSeconds, last);
             }
         }

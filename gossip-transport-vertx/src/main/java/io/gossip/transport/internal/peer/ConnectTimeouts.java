@@ -8,6 +8,7 @@ import io.netty.channel.ConnectTimeoutException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -32,7 +33,7 @@ final class ConnectTimeouts {
 
     private final LongSupplier nanoTime;
     private final Function<GossipAddress, ChannelFuture> patientAttempt;
-    private final Map<GossipAddress, Integer> extended = new LinkedHashMap<>();
+    private final SequencedMap<GossipAddress, Integer> extended = new LinkedHashMap<>();
     private final Map<GossipAddress, Channel> measuring = new LinkedHashMap<>();
     private boolean isClosed;
 
@@ -81,7 +82,7 @@ final class ConnectTimeouts {
             extended.put(target, (int) Math.min(MAX_MILLIS, millis));
         }
         if (extended.size() > MAX_SLOW_ADDRESSES) {
-            extended.remove(extended.keySet().iterator().next());
+            extended.pollFirstEntry();
         }
         Channel measurement = measuring.remove(target);
         if (measurement != null) {

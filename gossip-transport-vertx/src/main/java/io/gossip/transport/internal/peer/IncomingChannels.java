@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Splits the input of the incoming connections of a {@link BestEffortPeerChannel} into messages, and bounds what those
@@ -20,7 +21,7 @@ final class IncomingChannels {
     private final int maxBytes;
 
     /** The bytes of each connection's incomplete message, beginning with the connection that has been idle longest. */
-    private final Map<Channel, Integer> buffered = new LinkedHashMap<>();
+    private final SequencedMap<Channel, Integer> buffered = new LinkedHashMap<>();
 
     private long totalBytes;
 
@@ -34,7 +35,7 @@ final class IncomingChannels {
     /** Adds a connection, whose next handler then receives whole messages. */
     void add(Channel channel) {
         if (buffered.size() >= maxConnections) {
-            close(buffered.keySet().iterator().next());
+            close(buffered.sequencedKeySet().getFirst());
         }
         buffered.put(channel, 0);
         channel.closeFuture().addListener(closed -> forget(channel));

@@ -47,7 +47,7 @@ public final class GroupCommitStoreWriter {
         private static final int HEAP_DIVISOR = 32;
 
         public static Limits forHeap(long heapBytes) {
-            long waitingBytes = Math.max(MIN_WAITING_BYTES, Math.min(MAX_WAITING_BYTES, heapBytes / HEAP_DIVISOR));
+            long waitingBytes = Math.clamp(heapBytes / HEAP_DIVISOR, MIN_WAITING_BYTES, MAX_WAITING_BYTES);
             return new Limits(30_000, 10_000, 5_000, waitingBytes);
         }
     }

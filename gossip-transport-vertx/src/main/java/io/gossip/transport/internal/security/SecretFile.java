@@ -72,7 +72,7 @@ public record SecretFile(List<SharedSecret> secrets, boolean endsWithNewline, Op
             throw new IllegalArgumentException("a secret in " + file
                     + " looks truncated: it is a prefix of a previous secret. Write the complete file again");
         }
-        String last = content.secrets.get(content.secrets.size() - 1).text();
+        String last = content.secrets.getLast().text();
         boolean lastIsComplete = content.endsWithNewline || before.stream().anyMatch(old -> old.endsWith(last));
         if (previous.endsWithNewline && !lastIsComplete && Collections.disjoint(content.secrets, previous.secrets)) {
             throw new IllegalArgumentException(file

@@ -11,7 +11,7 @@ import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ public final class DualStackTransport extends ForwardingTransport {
     private final class Sockets extends GossipSocket.Forwarding {
         private final Vertx vertx;
         private final boolean isIpv6;
-        private final Set<GossipAddress> targets = new LinkedHashSet<>();
+        private final SequencedSet<GossipAddress> targets = new LinkedHashSet<>();
         private Handler<Datagram> receiver = datagram -> {};
         private @Nullable Future<GossipSocket> second;
         private boolean isClosed;
@@ -72,7 +72,7 @@ public final class DualStackTransport extends ForwardingTransport {
             targets.remove(target);
             targets.add(target);
             if (targets.size() > MAX_TARGETS) {
-                targets.remove(targets.iterator().next());
+                targets.removeFirst();
             }
             if (second == null || second.failed()) {
                 second = delegate.open(vertx, GossipAddress.parse(isIpv6 ? "0.0.0.0:0" : "[::]:0"))

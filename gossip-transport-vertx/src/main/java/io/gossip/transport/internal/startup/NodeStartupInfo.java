@@ -60,8 +60,8 @@ public record NodeStartupInfo(
         }
         line.add(seeds.isEmpty() ? "no seeds" : "seeds " + ErrorTextSanitizer.oneLine(String.join(" ", seeds)));
         if (!localRange.isEmpty()) {
-            line.add("local discovery on ports " + localRange.get(0).port() + "-"
-                    + localRange.get(localRange.size() - 1).port());
+            line.add("local discovery on ports " + localRange.getFirst().port() + "-"
+                    + localRange.getLast().port());
         }
         line.add("encryption " + encryption);
         if (members > 0) {

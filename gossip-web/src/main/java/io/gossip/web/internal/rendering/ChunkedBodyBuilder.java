@@ -106,7 +106,7 @@ public final class ChunkedBodyBuilder extends OutputStream {
     SharedResponseChunks finishPart() {
         if (used < MIN_SHARED_CHUNK_BYTES && !chunks.isEmpty()) {
             byte[] tail = Arrays.copyOf(current, used);
-            Buffer last = chunks.remove(chunks.size() - 1);
+            Buffer last = chunks.removeLast();
             int half = last.length() / 2;
             chunks.add(Buffer.buffer(last.getBytes(0, half)));
             used = 0;

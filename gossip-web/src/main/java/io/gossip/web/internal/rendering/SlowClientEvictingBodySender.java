@@ -11,7 +11,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -52,7 +52,7 @@ public final class SlowClientEvictingBodySender {
     private final Set<ChunkedBodyWriter> unfinished = new LinkedHashSet<>();
     private final ResponseBodyMemoryCounter bytes = new ResponseBodyMemoryCounter();
     // In order of arrival. The server's limit on connections bounds it.
-    private final Map<HttpServerRequest, Waiter> waiting = new LinkedHashMap<>();
+    private final SequencedMap<HttpServerRequest, Waiter> waiting = new LinkedHashMap<>();
     private boolean retryScheduled;
     private int abortedSinceLog;
     private long abortedCount;
@@ -91,7 +91,7 @@ public final class SlowClientEvictingBodySender {
         }
         long now = nanoTime.getAsLong();
         Waiter waiter = waiting.computeIfAbsent(request, arrived -> new Waiter(now));
-        Waiter first = waiting.values().iterator().next();
+        Waiter first = waiting.sequencedValues().getFirst();
         boolean admitted;
         if (now - first.sinceNanos < PATIENCE_NANOS) {
             admitted = fits(body);

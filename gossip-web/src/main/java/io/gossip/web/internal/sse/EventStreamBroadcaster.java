@@ -179,7 +179,7 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
             log.setFrame(entries.get(i), frames.get(i));
             withheldBytes += frames.get(i).length();
         }
-        long next = entries.get(entries.size() - 1).sequence() + 1;
+        long next = entries.getLast().sequence() + 1;
         SharedEventRingBuffer.Entry waiting = log.at(next);
         if (withheldBytes < maxWithheldBytes && waiting != null && waiting.publication() != null) {
             encodeFrames(next);

@@ -71,7 +71,7 @@ final class EntrySendQueue {
             List<VersionedMapEntry> batch = new ArrayList<>();
             long bytes = fill(batch, writes);
             backlogBytes -= bytes;
-            sentSequence = batch.get(batch.size() - 1).sequence();
+            sentSequence = batch.getLast().sequence();
             send(new ReplicationMessage.Writes(batch), bytes);
         }
     }

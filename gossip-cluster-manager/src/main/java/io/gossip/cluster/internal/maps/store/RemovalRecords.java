@@ -29,7 +29,7 @@ final class RemovalRecords {
     private long lostUpToMillis = Long.MIN_VALUE;
 
     RemovalRecords(long maxBytes) {
-        maxSlots = (int) Math.max(MIN_SLOTS, Math.min(MAX_SLOTS, maxBytes / MAX_TABLES / SLOT_BYTES));
+        maxSlots = Math.clamp(maxBytes / MAX_TABLES / SLOT_BYTES, MIN_SLOTS, MAX_SLOTS);
     }
 
     /** Records a tombstone. At the limit, the oldest records are lost. */
