@@ -7,10 +7,10 @@ def containers: .[] | select(.kind == "StatefulSet") | .spec.template.spec.conta
 def protocol: .protocol // "TCP";
 def option($name): .args[] | select(startswith("--\($name)=")) | capture("(?<port>[0-9]+)$").port | tonumber;
 
-# The ports on which a container listens for other members. The manifests of 0.9.0 say "life-line-port".
+# The ports on which a container listens for other members.
 def member_ports:
   {port: option("gossip-addr"), protocol: "UDP"},
-  {port: (option("life-line-port"), option("peer-port")), protocol: "TCP"};
+  {port: option("peer-port"), protocol: "TCP"};
 
 # Resolves a port number or port name to the container's port numbers.
 def resolve($container; $protocol):

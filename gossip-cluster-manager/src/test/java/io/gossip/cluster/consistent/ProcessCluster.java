@@ -56,8 +56,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
 
     /** Returns the JVM options with which a member runs a release. */
     static List<String> optionsOf(Release release) {
-        return Stream.concat(Stream.of("-cp", release.classPath()), release.settings().stream())
-                .toList();
+        return List.of("-cp", release.classPath());
     }
 
     /** Starts the expected members at the hosts from 1 on, and waits for their group. */

@@ -10,8 +10,7 @@ import io.gossip.transport.GossipNode;
 import io.vertx.core.Vertx;
 import java.util.Objects;
 import java.util.Set;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /** A lite member meets the previous release. It needs that release's jars, so {@code testing/system/sessions} runs it. */
 class LiteBesideReleaseIT {
@@ -23,11 +22,10 @@ class LiteBesideReleaseIT {
     private final SessionClient sessions = new SessionClient();
 
     /** The group has room for a third voter all along, and the released member ends as its last voter. */
-    @ParameterizedTest
-    @MethodSource(Release.BOTH_PREVIOUS)
-    void thePreviousReleaseTakesItForNoHeirOrVoter(Release release) {
-        try (ProcessCluster cluster = new ProcessCluster("lite-" + release, 256)) {
-            MemberHandle old = startDataMember(cluster, release);
+    @Test
+    void thePreviousReleaseTakesItForNoHeirOrVoter() {
+        try (ProcessCluster cluster = new ProcessCluster("lite", 256)) {
+            MemberHandle old = startDataMember(cluster, Release.PREVIOUS);
             GossipClusterManager manager = new GossipClusterManager(cluster.options()
                     .setLiteMember(true)
                     .setExpectedMembers(EXPECTED_MEMBERS)
@@ -51,7 +49,7 @@ class LiteBesideReleaseIT {
                 Await.until(() -> assertThat(old.voters()).containsExactly(old.name()));
                 Await.until(() -> assertThat(old.nodes()).hasSize(2).contains(manager.getNodeId()));
                 Await.until(() -> assertThat(manager.getNodes()).containsExactlyElementsOf(old.nodes()));
-                // The previous release would reject a value of this size if it replicated by gossip.
+                // Only a member with an entry looks for an heir.
                 Await.until(() ->
                         assertThat(sessions.putOne(old, 0, 100_000).failures()).containsExactly(""));
 

@@ -123,12 +123,10 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 .put("address", address)
                 .put("peerPort", network == null ? 0 : PEER_PORT)
                 .put("seeds", new JsonArray(seeds))
-                .put("randomSeed", randomSeed)
-                .put("monitored", release == Release.CURRENT);
+                .put("randomSeed", randomSeed);
         // Without the second option, a full collection leaves some garbage in place.
         List<String> options = new ArrayList<>(List.of("-Xmx" + heapMiB + "m", "-XX:MarkSweepAlwaysCompactCount=1"));
         options.add("-Dgossip.secret-file=" + secretFile());
-        options.addAll(release.settings());
         options.addAll(jvmOptions);
         List<String> java =
                 MemberJvm.command(options, release.classPath(), SessionProcess.class, List.of(settings.encode()));

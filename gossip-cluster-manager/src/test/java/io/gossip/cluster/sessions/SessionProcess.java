@@ -38,7 +38,6 @@ public final class SessionProcess {
     private final GossipNode node;
     private final AsyncMap<String, Buffer> sessions;
     private final SessionValues values;
-    private final boolean monitored;
 
     private SessionProcess(
             Vertx vertx, GossipClusterManager manager, AsyncMap<String, Buffer> sessions, JsonObject settings) {
@@ -47,7 +46,6 @@ public final class SessionProcess {
         this.sessions = sessions;
         node = Objects.requireNonNull(manager.node());
         values = new SessionValues(settings.getLong("randomSeed"));
-        monitored = settings.getBoolean("monitored");
     }
 
     /**
@@ -121,18 +119,17 @@ public final class SessionProcess {
 
     /** Reports each write as an empty string or as its failure, and whether all members acknowledged all writes. */
     private Future<JsonObject> put(JsonArray numbers, JsonArray versions, int bytes) {
-        Supplier<Future<JsonObject>> writes = () -> each(numbers, i -> {
-            int session = numbers.getInteger(i);
-            return attempt(() -> sessions.put(
-                            values.key(session), values.value(session, versions.getInteger(i), bytes), TTL_MILLIS))
-                    .map("")
-                    .otherwise(Throwable::toString);
-        });
-        if (!monitored) {
-            return writes.get().map(result -> result.put("acknowledged", false));
-        }
         AcknowledgementProbe probe = new AcknowledgementProbe(node);
-        return writes.get().map(result -> result.put("acknowledged", probe.allAcknowledged()));
+        return each(numbers, i -> {
+                    int session = numbers.getInteger(i);
+                    return attempt(() -> sessions.put(
+                                    values.key(session),
+                                    values.value(session, versions.getInteger(i), bytes),
+                                    TTL_MILLIS))
+                            .map("")
+                            .otherwise(Throwable::toString);
+                })
+                .map(result -> result.put("acknowledged", probe.allAcknowledged()));
     }
 
     private Future<Integer> get(int session) {

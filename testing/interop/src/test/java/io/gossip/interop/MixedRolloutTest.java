@@ -27,10 +27,9 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replaces the members of the previous release with current ones and back, beside Rust members. {@code gossip.release} names its jar. */
 @WithRust
@@ -39,18 +38,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledIfSystemProperty(named = "gossip.release", matches = ".+")
 class MixedRolloutTest {
     private static final int JAVA_MEMBERS = 12;
-    private static final String NONE = "{}";
-
-    /** What the manual of the previous release tells its users to set. */
-    private static final String RECOMMENDED = "{\"defaults\":\"0.7\"}";
 
     private final List<RustPeer> rust = new ArrayList<>();
     /** By address, the oldest first. */
     private final Map<String, Map.Entry<Supplier<Set<String>>, Runnable>> members = new LinkedHashMap<>();
 
-    @ParameterizedTest
-    @ValueSource(strings = {RECOMMENDED, NONE})
-    void upgradeAndRollbackConverge(String settings, InteropCluster cluster) throws Exception {
+    @Test
+    void upgradeAndRollbackConverge(InteropCluster cluster) throws Exception {
         for (int i = 0; i < 2; i++) {
             PeerOptions options = new PeerOptions("rust" + i, NetworkVariant.V0_IPV4);
             rust.forEach(options::seedNode);
@@ -61,9 +55,9 @@ class MixedRolloutTest {
         try (URLClassLoader loader = releaseLoader();
                 AutoCloseable earlier = loader.loadClass(ReleaseMembers.class.getName())
                         .asSubclass(AutoCloseable.class)
-                        .getConstructor(String.class)
-                        .newInstance(settings);
-                AutoCloseable current = new ReleaseMembers(NONE)) {
+                        .getConstructor()
+                        .newInstance();
+                AutoCloseable current = new ReleaseMembers()) {
             for (int i = 0; i < JAVA_MEMBERS; i++) {
                 start(earlier, rust.get(0).address().toString());
             }
@@ -83,10 +77,8 @@ class MixedRolloutTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {RECOMMENDED, NONE})
-    void neitherThePreviousReleaseNorRustDelaysTheEndOfAnOffer(String settings, InteropCluster cluster)
-            throws Exception {
+    @Test
+    void neitherThePreviousReleaseNorRustDelaysTheEndOfAnOffer(InteropCluster cluster) throws Exception {
         RustPeer peer = cluster.rust(new PeerOptions("rust", NetworkVariant.V0_IPV4));
         String seed = peer.address().toString();
         peer.set("address", seed);
@@ -117,8 +109,8 @@ class MixedRolloutTest {
         try (URLClassLoader loader = releaseLoader();
                 AutoCloseable earlier = loader.loadClass(ReleaseMembers.class.getName())
                         .asSubclass(AutoCloseable.class)
-                        .getConstructor(String.class)
-                        .newInstance(settings)) {
+                        .getConstructor()
+                        .newInstance()) {
             start(earlier, seed);
             awaitAgreement();
             long version = Waiting.result(node.withState(access -> access.set("after", "the offers")))

@@ -6,7 +6,6 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.UdpTransport;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,11 +20,9 @@ import java.util.stream.Collectors;
 public final class ReleaseMembers
         implements BiFunction<String, String, Map.Entry<Supplier<Set<String>>, Runnable>>, AutoCloseable {
     private final Vertx vertx;
-    private final String settings;
 
-    /** Creates a Vert.x instance for all members, whose options begin with this JSON object. */
-    public ReleaseMembers(String settings) {
-        this.settings = settings;
+    /** Creates a Vert.x instance for all members. */
+    public ReleaseMembers() {
         Thread thread = Thread.currentThread();
         ClassLoader former = thread.getContextClassLoader();
         thread.setContextClassLoader(ReleaseMembers.class.getClassLoader()); // Vert.x finds its services there
@@ -38,7 +35,7 @@ public final class ReleaseMembers
 
     @Override
     public Map.Entry<Supplier<Set<String>>, Runnable> apply(String address, String seed) {
-        GossipNodeOptions options = new GossipNodeOptions(new JsonObject(settings))
+        GossipNodeOptions options = new GossipNodeOptions()
                 .setClusterId("interop")
                 .setListenAddress(address)
                 .setSeedNodes(List.of(seed))
