@@ -3,6 +3,7 @@ import io.gossip.cluster.ClusterHealthCheck;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.cluster.GossipSessionStore;
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.transport.ShutdownHook;
@@ -20,6 +21,7 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.SessionHandler;
 import io.vertx.ext.web.healthchecks.HealthCheckHandler;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The application of {@code testing/system/checklist}, which follows the manual of the previous release and is compiled against it.
@@ -27,6 +29,9 @@ import java.util.stream.Collectors;
  * <p>{@code POST /buy} calls the service "stock", takes an order number from a counter, appends to a ledger under a lock, and counts the
  * purchase in the session. It responds with that count, the order number and the provider's address. {@code GET /ledger} lists the order
  * numbers, {@code GET /purchases} only reads the session, and {@code GET /library} tells where the cluster manager was loaded from.
+ *
+ * <p>Each member also publishes a catalog by gossip. {@code GET /catalogs} lists the edition that this member has of each live member's
+ * catalog, and {@code GET /malformed} counts the datagrams that it could not decode, by their error.
  */
 public final class Shop {
     private Shop() {}
@@ -59,9 +64,15 @@ public final class Shop {
         SessionHandler sessions = SessionHandler.create(GossipSessionStore.create(vertx));
         HealthChecks ready = HealthChecks.create(vertx).register("cluster-health", ClusterHealthCheck.createProcedure(vertx));
 
+        GossipService gossip = GossipService.create(vertx, "gossip");
+        vertx.setPeriodic(250, timer -> gossip.set("catalog", catalog(System.currentTimeMillis()))
+                .onFailure(failure -> System.out.println("the catalog was not published: " + failure)));
+
         Router router = Router.router(vertx);
         router.get("/readiness").handler(HealthCheckHandler.createWithHealthChecks(ready));
         router.get("/ledger").handler(request -> respond(request, readLedger(data)));
+        router.get("/catalogs").handler(request -> respond(request, readEditions(gossip)));
+        router.get("/malformed").handler(request -> respond(request, gossip.status().map(status -> status.stats().refused().toString())));
         router.get("/library").handler(request -> request.end(
                 GossipClusterManager.class.getProtectionDomain().getCodeSource().getLocation().getPath()));
         router.get("/purchases").handler(sessions).handler(request -> request.end("" + request.session().<Integer>get("purchases")));
@@ -72,6 +83,28 @@ public final class Shop {
                                 .compose(appended -> countPurchase(request, sessions))
                                 .map(purchases -> purchases + " " + order + " " + provider)))));
         return vertx.createHttpServer().requestHandler(router).listen(8080);
+    }
+
+    /** Returns about 6 kB of text that compresses well, and whose first line is the edition. */
+    private static String catalog(long edition) {
+        return IntStream.range(100, 300)
+                .mapToObj(article -> "article " + article + " costs " + edition * article % 9_973 + " cents")
+                .collect(Collectors.joining("\n", edition + "\n", ""));
+    }
+
+    private static Future<String> readEditions(GossipService gossip) {
+        return gossip.snapshot().map(picture -> picture.liveMembers().stream()
+                .flatMap(member -> member.value("catalog").stream())
+                .map(Shop::editionOf)
+                .collect(Collectors.joining("\n")));
+    }
+
+    private static String editionOf(String catalog) {
+        String edition = catalog.lines().findFirst().orElseThrow();
+        if (!catalog.equals(catalog(Long.parseLong(edition)))) {
+            throw new IllegalStateException("The catalog of edition " + edition + " is damaged");
+        }
+        return edition;
     }
 
     private static Future<?> reserve(HttpClient stock) {
