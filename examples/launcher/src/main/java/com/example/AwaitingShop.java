@@ -11,7 +11,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 
-/** {@link Shop} for virtual threads, which may call {@code await()}. It needs JDK 21 or later. */
+/** {@link Shop} for virtual threads, which may call {@code await()}. */
 public class AwaitingShop extends AbstractVerticle {
     private KeyedBus orders;
 

@@ -77,11 +77,10 @@ final class RenderingMeasurement {
         }
     }
 
-    @SuppressWarnings("deprecation") // the successor of getId needs Java 19
     private static long cpuNanos(Thread node) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.equals(node) || thread.getName().startsWith("gossip-render"))
-                .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
+                .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()))
                 .sum();
     }
 }

@@ -66,9 +66,7 @@ final class ReplicationMessageAuthenticator {
             return KeyPairGenerator.getInstance(CURVE).generateKeyPair();
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException(
-                    "Signed state needs " + CURVE + ", which this JDK lacks. Use a JDK that provides it,"
-                            + " or add the module jdk.crypto.ec to a custom runtime image",
-                    missing);
+                    "Signed state needs " + CURVE + ", which this JDK lacks. Use a JDK that provides it", missing);
         }
     }
 

@@ -29,8 +29,8 @@ final class Ed25519KeyPairFactory {
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(
-                    "This Java runtime lacks Ed25519, which secret-file and identity-key need. Use a full JDK, or add the"
-                            + " module jdk.crypto.ec to the runtime image",
+                    "This Java runtime lacks Ed25519, which secret-file and identity-key need. Use a JDK with the"
+                            + " security provider SunEC",
                     e);
         }
     }

@@ -68,7 +68,7 @@ class MailboxTest {
         assertThat(read).containsExactly(1, -1, 2, -2, 3, -3);
     }
 
-    /** A task on a second context finds the reader suspended, as one on a second virtual thread would. That also works on JDK 17. */
+    /** A task on a second context finds the reader suspended, as one on a second virtual thread would. */
     @Test
     @Tag("slow")
     void warnsOnceAboutAReaderThatHoldsUpItems() {
