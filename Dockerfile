@@ -8,7 +8,7 @@ FROM ${BUILD_IMAGE} AS build
 WORKDIR /source
 COPY . .
 RUN mvn -B -ntp -Dmaven.test.skip=true -pl gossip-cli -am package
-# The class data sharing (CDS) archive records the path of the jar, so it is built at the final location.
+# The AOT cache records the path of the jar, so it is built at the final location.
 # The copied files have the permissions of the checkout, which may exclude the user of the image.
 WORKDIR /opt/gossip
 RUN mkdir bin lib && cp /source/gossip-cli/target/gossip.jar lib/ \
@@ -27,7 +27,7 @@ COPY --from=build --chown=10001:10001 /data /var/lib/gossip
 WORKDIR /opt/gossip
 # The heap gets half of the container's memory. The rest is for buffers, classes, compression and threads. To change an option,
 # override the whole variable. If an -XX option appears twice, the last one takes effect.
-ENV JDK_JAVA_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError -XX:SharedArchiveFile=/opt/gossip/runtime.jsa -Xlog:cds*=off"
+ENV JDK_JAVA_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError"
 # This makes glibc return the memory that the JIT compiler has freed to the operating system.
 ENV MALLOC_MMAP_THRESHOLD_=30000
 ENV LC_ALL=C.UTF-8

@@ -22,8 +22,8 @@ JAVA = os.environ["JAVA_HOME"] + "/bin/java" if os.environ.get("JAVA_HOME") else
 
 def write_archive(home):
     subprocess.run([home / "bin/gossip-archive"], stdout=sys.stderr, check=True)
-    if not any(home.glob("lib/*.jsa")):
-        raise RuntimeError(f"{home} has no class archive")
+    if not any(home.glob("lib/gossip-*")):
+        raise RuntimeError(f"{home} has no archive")
 
 
 def gossip_commands(program):
@@ -84,13 +84,14 @@ def measure(column, home, work, calls):
 
 def main(directory, runs, calls, release, consul):
     work = Path(directory)
-    os.environ["JAVA_OPTS"] = "-Xshare:auto"  # no launcher writes an archive by itself
     shutil.copytree(work / "release", work / "unarchived")
     write_archive(work / "current")
     write_archive(work / "release")
     sides = [("gossip", work / "current"), (release, work / "release"), (f"{release} without archive", work / "unarchived"), (consul, None)]
     for _ in range(int(runs)):
         for column, home in sides:
+            # The option keeps a launcher that has no archive from writing one.
+            os.environ["JAVA_OPTS"] = "-Xshare:auto" if home == work / "unarchived" else ""
             measure(column, home, work, int(calls))
         sides.append(sides.pop(0))
 

@@ -75,8 +75,8 @@ persistence:
   # The StorageClass of the volumes. Default: empty, which selects the cluster's default class.
   storageClass: ""
 
-# JVM options. Default: empty, which keeps those of the image: half of the memory limit for the heap, the serial collector, an exit on
-# OutOfMemoryError, and class data sharing. A value replaces all of them, so repeat those that you want to keep (see the Dockerfile).
+# JVM options. Default: empty, which keeps those of the image: half of the memory limit for the heap, the serial collector, and an exit on
+# OutOfMemoryError. A value replaces all of them, so repeat those that you want to keep (see the Dockerfile).
 javaOptions: ""
 
 # The container's resources. Default: 50m of CPU and 256Mi of memory. Raise the memory for a large cluster state.

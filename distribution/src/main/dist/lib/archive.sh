@@ -1,19 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Finds the class data sharing (CDS) archive, which bin/gossip-archive writes. It holds parsed and verified classes, so the JVM
-# starts sooner.
+# Finds the archive that bin/gossip-archive writes, which is an ahead-of-time (AOT) cache of the JVM. It holds loaded and linked
+# classes, so the JVM starts sooner.
 #
 # An archive fits one jar and one JDK, so it cannot be shipped, and its name identifies both. It lies beside the jar, or else in the
 # user's cache. The JVM executes it unchecked, so it counts only if nobody but this user and root could have written it.
 #
-# The launcher uses no archive if JAVA_OPTS has an archive of its own, -Xshare:on or off, a file of options, ZGC or another object
-# layout. It writes none for --version, --help, help and generate-completion, in the first process of a container, with less than
-# 1 GiB of memory or 100 MiB of free disk space, if the cache is inside the installation, or for a day after a failed attempt.
-# Its job removes archives that are older than 30 days from the cache.
-# If the jar's path has a space or a letter outside ASCII, Java 17 archives only its own classes.
+# The launcher neither uses nor writes an archive if the JVM's options have -Xshare, a cache or archive of their own, a file of
+# options, an agent, options for modules, ZGC or another object layout. It writes none with -XX:AOTMode=auto, for --version, --help,
+# help and generate-completion, in the first process of a container, with less than 1 GiB of memory or 150 MiB of free disk space,
+# if the cache is inside the installation, or for a day after a failed attempt. Its job removes archives that are older than 30 days
+# from the cache.
 
-# A truncated archive crashes the JVM, so this text is appended to a complete one. The JVM does not read it.
+# A truncated archive can crash the JVM, so this text is appended to a complete one. The JVM does not read it.
 ARCHIVE_END='end of the archive'
 
 # Whether a file or directory, and all directories above it, are safe from other users. A sticky directory, such as /tmp, may be
@@ -31,7 +31,7 @@ is_protected() { # PATH
         \( -perm -020 -o -perm -002 \) ! -perm -1000 \) -print 2>/dev/null) && [[ -z $unsafe ]]
 }
 
-# Sets "archive_name" to gossip-PLACES-VERSIONS.jsa. Fails if JAVA is a wrapper, which may choose another JDK each time.
+# Sets "archive_name" to gossip-PLACES-VERSIONS.aot. Fails if JAVA is a wrapper, which may choose another JDK each time.
 name_archive() { # JAVA JAR
     local modules stamps places versions
     modules=$(readlink -f -- "$(command -v -- "$1")") || return 1
@@ -40,7 +40,7 @@ name_archive() { # JAVA JAR
     places=$(echo "$modules $2" | cksum) || return 1
     # Reproducible builds have equal times. The end of a jar lists the checksums of its entries.
     versions=$({ echo "$stamps"; tail -c 2500000 "$2"; } | cksum) || return 1
-    archive_name=gossip-${places%% *}-${versions%% *}.jsa
+    archive_name=gossip-${places%% *}-${versions%% *}.aot
 } 2>/dev/null
 
 cache_directory() {

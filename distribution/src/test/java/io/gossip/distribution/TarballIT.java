@@ -2,6 +2,7 @@
 package io.gossip.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
@@ -113,6 +114,34 @@ class TarballIT {
     void runsThroughASymbolicLink() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("gossip"), home.resolve("bin/gossip"));
         assertThat(SourceTree.run(List.of(link.toString(), "--version"))).contains(SourceTree.version());
+    }
+
+    /** The stand-in has the version file of a real JDK 17, and a program that would succeed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOlderJavaIsRefusedWithTheRemedy(boolean isTarball, @TempDir Path jdk) throws IOException {
+        Files.writeString(jdk.resolve("release"), "IMPLEMENTOR=\"Debian\"\nJAVA_VERSION=\"17.0.15\"\n");
+        Files.createDirectory(jdk.resolve("bin"));
+        Path java = Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        Path launcher = isTarball ? home.resolve("bin/gossip") : SourceTree.path("gossip");
+
+        assertThatThrownBy(() -> SourceTree.run(List.of("env", "JAVA_HOME=" + jdk, launcher.toString(), "--version")))
+                .hasMessageContainingAll("is Java 17.0.15", "needs Java 25 or later", "set JAVA_HOME");
+    }
+
+    @Test
+    void aLibraryThatUsesUnsafeCausesNoWarning(@TempDir Path sources) throws IOException {
+        Path source = Files.writeString(sources.resolve("Zstd.java"), """
+                void main() {
+                    IO.println(new io.airlift.compress.zstd.ZstdCompressor()
+                            .compress(new byte[100], 0, 100, new byte[200], 0, 200) > 0);
+                }""");
+        // The JVM takes the launcher's own arguments for those of this source file.
+        String options = "JAVA_OPTS=-cp " + home.resolve("lib/gossip.jar") + " " + source;
+
+        assertThat(SourceTree.run(List.of("env", options, "sh", "-c", "\"$0\" -V 2>&1", home + "/bin/gossip")))
+                .isEqualTo("true\n");
     }
 
     @ParameterizedTest

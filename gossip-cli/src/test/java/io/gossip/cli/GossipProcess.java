@@ -90,12 +90,12 @@ public final class GossipProcess extends ChildProcess implements AutoCloseable {
                 "Only a JVM in a UTF-8 locale can pass these arguments");
         List<String> command = new ArrayList<>(DEFAULT_SIGNALS);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // The class archive speeds up the start. The JVM silently ignores a missing archive.
-        command.add("-XX:SharedArchiveFile=" + ClassArchive.file());
-        command.add("-Xlog:cds*=off");
+        // The JVM ignores a cache that is missing or does not fit the options.
+        command.add("-XX:AOTCache=" + AotCache.file());
+        command.add("-Xlog:aot*=off,cds*=off");
         command.addAll(jvmOptions);
         command.add("-jar");
-        command.add(ClassArchive.jar());
+        command.add(AotCache.jar());
         command.addAll(List.of(args));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().remove("GOSSIP_LOG");

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The class archive of an unpacked tarball. Each test undoes its changes, because an archive takes seconds to write. */
+/** The AOT cache of an unpacked tarball. Each test undoes its changes, because an archive takes seconds to write. */
 @Timeout(900)
 @EnabledOnOs(OS.LINUX)
-class ClassArchiveIT {
+class AotCacheIT {
     private static final String LIST_INSTALLATION = "find app -printf '%p %T@\\n' | sort";
 
     @TempDir
@@ -40,7 +40,8 @@ class ClassArchiveIT {
     }
 
     private static boolean usesArchive(String variables) {
-        String output = shell(variables + " JAVA_OPTS='-Xshare:auto -Xlog:class+load' app/bin/gossip members --help");
+        String output =
+                shell(variables + " JAVA_OPTS='-XX:AOTMode=auto -Xlog:class+load' app/bin/gossip members --help");
         assertThat(output).contains("Usage: gossip members");
         return output.contains("MembersCommand source: shared objects file");
     }
@@ -49,7 +50,7 @@ class ClassArchiveIT {
     static void startThreeAtOnce() {
         SourceTree.run(List.of("tar", "-xzf", SourceTree.property("gossip.tarball"), "-C", directory.toString()));
         shell("mv gossip-* app; chmod -R go-w app");
-        shell("mkdir -p cache/gossip; touch -d '31 days ago' cache/gossip/gossip-1-1.jsa");
+        shell("mkdir -p cache/gossip; touch -d '31 days ago' cache/gossip/gossip-1-1.aot");
         String installation = shell(LIST_INSTALLATION);
 
         shell(
@@ -65,7 +66,7 @@ class ClassArchiveIT {
                     wait; trap "" TERM; kill -- -$$'""")).isEqualTo(("gossip " + SourceTree.version() + "\n").repeat(3));
 
         shell(
-                "until [[ -f $(echo cache/gossip/*) && ! -e cache/gossip/gossip-1-1.jsa ]]; do ((SECONDS < 800)); sleep 0.2; done");
+                "until [[ -f $(echo cache/gossip/*) && ! -e cache/gossip/gossip-1-1.aot ]]; do ((SECONDS < 800)); sleep 0.2; done");
 
         assertThat(shell(LIST_INSTALLATION)).as("after the background job").isEqualTo(installation);
         assertThat(usesArchive("")).as("the archive in the cache").isTrue();
@@ -85,13 +86,13 @@ class ClassArchiveIT {
 
     @ParameterizedTest
     @CsvSource({
-        "chmod g+w app/lib/*.jsa, chmod g-w app/lib/*.jsa",
-        "chmod o+w app/lib/*.jsa, chmod o-w app/lib/*.jsa",
+        "chmod g+w app/lib/*.aot, chmod g-w app/lib/*.aot",
+        "chmod o+w app/lib/*.aot, chmod o-w app/lib/*.aot",
         "chmod g+w app/lib, chmod g-w app/lib",
         "chmod o+w ., chmod o-w .",
-        "chown 12345 app/lib/*.jsa, chown 0 app/lib/*.jsa",
+        "chown 12345 app/lib/*.aot, chown 0 app/lib/*.aot",
         "chown 12345 app, chown 0 app",
-        "mv app/lib/*.jsa .; ln -sr *.jsa app/lib, rm app/lib/*.jsa; mv *.jsa app/lib"
+        "mv app/lib/*.aot .; ln -sr *.aot app/lib, rm app/lib/*.aot; mv *.aot app/lib"
     })
     void ignoresAnArchiveThatAnotherUserCouldWrite(String change, String undo) {
         assumeTrue(!change.startsWith("chown") || shell("id -u").equals("0\n"), "only root can give a file away");
@@ -106,18 +107,18 @@ class ClassArchiveIT {
     @Test
     void aReadOnlyInstallationRunsWithoutACacheAndOtherwiseKeepsItsArchiveThere() {
         String asUser = shell("id -u").equals("0\n") ? "setpriv --reuid=12345 --regid=12345 --clear-groups env " : "";
-        shell("mv app/lib/*.jsa .; chmod 555 . app/lib");
+        shell("mv app/lib/*.aot .; chmod 555 . app/lib");
         try {
             assertThat(usesArchive(asUser)).isFalse();
             assertThatThrownBy(() -> shell(asUser + "app/bin/gossip-archive"))
-                    .hasMessageContainingAll("can hold the class archive", "You cannot write to");
+                    .hasMessageContainingAll("can hold the AOT cache", "You cannot write to");
 
             shell("chmod u+w .; mkdir cache; chown $(" + asUser + "id -u) cache");
 
             assertThat(shell(asUser + "app/bin/gossip-archive")).contains("/cache/gossip/gossip-");
             assertThat(usesArchive(asUser)).isTrue();
         } finally {
-            shell("chmod u+w . app/lib; rm -rf cache; mv *.jsa app/lib");
+            shell("chmod u+w . app/lib; rm -rf cache; mv *.aot app/lib");
         }
     }
 
@@ -135,9 +136,9 @@ class ClassArchiveIT {
 
     @Test
     void ignoresAndReplacesATruncatedArchive() {
-        shell("truncate -s 20000000 app/lib/*.jsa");
+        shell("truncate -s 20000000 app/lib/*.aot");
 
-        assertThat(shell("JAVA_OPTS=-Xshare:auto app/bin/gossip --version 2>&1"))
+        assertThat(shell("JAVA_OPTS=-XX:AOTMode=auto app/bin/gossip --version 2>&1"))
                 .hasLineCount(1);
 
         shell("app/bin/gossip-archive");
@@ -149,7 +150,7 @@ class ClassArchiveIT {
         shell("""
                 mkdir stopped
                 app/bin/gossip-archive app/lib/gossip.jar stopped/archive &
-                until grep -qs io/vertx/ext/web/Router stopped/*/classes; do kill -0 $!; sleep 0.05; done
+                until grep -qs INFO stopped/*/log; do kill -0 $!; sleep 0.05; done
                 kill $(</proc/$!/task/$!/children)
                 ! wait $!""");
 
@@ -162,7 +163,7 @@ class ClassArchiveIT {
         String trace = shell("""
                 cd "$(mktemp -d -p .)"
                 cp -al ../app/bin ../app/lib .
-                rm lib/*.jsa
+                rm lib/*.aot
                 bash -x bin/gossip 2>&1 >/dev/null\s""" + command);
 
         assertThat(trace).contains("find_archive").doesNotContain("archive_in_background");
@@ -175,7 +176,7 @@ class ClassArchiveIT {
         String job = shell("""
                 cd "$(mktemp -d -p .)"
                 cp -al ../app/bin ../app/lib .
-                rm lib/*.jsa bin/gossip-archive
+                rm lib/*.aot bin/gossip-archive
                 mkfifo report
                 printf '#!/bin/bash\\n(echo "$@"; ls -l /proc/$$/fd/) >report; exit\\n' >bin/gossip-archive
                 chmod +x bin/gossip-archive
@@ -213,9 +214,34 @@ class ClassArchiveIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"-XX:+UseG1GC", "-Xmx40g", "-Xshare:off", "-XX:ObjectAlignmentInBytes=16"})
+    @CsvSource({
+        "-XX:+UseG1GC",
+        "-XX:+UseZGC",
+        "-Xmx40g",
+        "-Xshare:off",
+        "-Xshare:auto",
+        "-Xshare:on",
+        "-XX:DumpLoadedClassList=/dev/null",
+        "-XX:ObjectAlignmentInBytes=16",
+        "--add-opens=java.base/java.lang=ALL-UNNAMED",
+        "@options"
+    })
     void otherOptionsOfTheJvmAddNothingToTheOutput(String option) {
-        assertThat(shell("JAVA_OPTS=" + option + " app/bin/gossip --version"))
+        assertThat(shell("echo -Xshare:off >options; JAVA_OPTS=" + option + " app/bin/gossip --version 2>&1"))
                 .isEqualTo("gossip " + SourceTree.version() + "\n");
+    }
+
+    /** A JVM that rejects the cache does not fall back to the archive of the JDK. */
+    @Test
+    void anOptionThatExcludesTheCacheKeepsTheArchiveOfTheJdk() {
+        assertThat(shell("JAVA_OPTS='--add-opens=java.base/java.lang=ALL-UNNAMED -Xlog:class+load' app/bin/gossip -V"))
+                .contains("java.lang.Object source: shared objects file");
+    }
+
+    /** Such code would crash a processor that lacks an instruction of the one that wrote the cache. */
+    @Test
+    void holdsNoMachineCode() {
+        assertThat(shell("JAVA_OPTS=-Xlog:aot+codecache+init app/bin/gossip --version"))
+                .contains("AOT Code Cache is empty");
     }
 }

@@ -10,26 +10,26 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A class data sharing archive of the classes that a member loads. It halves the start time of the roughly one hundred
- * child JVMs in these tests.
+ * An AOT cache of the classes that a member loads. It shortens the start of the roughly one hundred child JVMs in these
+ * tests.
  */
-final class ClassArchive {
+final class AotCache {
     private static final Path FILE = make();
 
-    private ClassArchive() {}
+    private AotCache() {}
 
     static String jar() {
         return Objects.requireNonNull(System.getProperty("gossip.jar"), "-Dgossip.jar is not set");
     }
 
-    /** {@return the archive, which is optional and does not exist if it could not be created} */
+    /** {@return the cache, which is optional and does not exist if it could not be created} */
     static Path file() {
         return FILE;
     }
 
     private static Path make() {
         // Test JVMs run in parallel, so each has its own file.
-        Path file = Path.of(jar() + "-tests-" + ProcessHandle.current().pid() + ".jsa");
+        Path file = Path.of(jar() + "-tests-" + ProcessHandle.current().pid() + ".aot");
         file.toFile().deleteOnExit();
         try {
             Files.deleteIfExists(file);
@@ -38,7 +38,9 @@ final class ClassArchive {
                                     .toString(),
                             "-XX:+UseSerialGC",
                             "-XX:TieredStopAtLevel=1",
-                            "-XX:ArchiveClassesAtExit=" + file,
+                            "-XX:AOTCacheOutput=" + file,
+                            "-XX:+UnlockDiagnosticVMOptions",
+                            "-XX:-AOTAdapterCaching",
                             "-Xlog:disable",
                             "-jar",
                             jar(),
@@ -48,7 +50,7 @@ final class ClassArchive {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             member.getInputStream().read(); // the member prints its addresses once it has started
-            member.destroy();
+            member.toHandle().destroy(); // leaves the pipe open for the messages of the JVM
             if (!member.waitFor(GossipProcess.MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 member.destroyForcibly();
             }
