@@ -54,10 +54,14 @@ final class BrowsingComparison {
         this.settings = settings;
         this.deadline = new Deadline(settings.timeLimitSeconds());
         this.cluster = new SessionCluster(side, 0, settings, deadline);
-        Store.of(side).forEach(store -> workloads.add(new Workload(store, settings.writeEvery())));
+        storesOf(side).forEach(store -> workloads.add(new Workload(store, settings.writeEvery())));
         if (side == Side.GOSSIP) {
             workloads.addAll(List.of(new Workload(Store.GOSSIP, 1), new Workload(Store.GENERIC, 1)));
         }
+    }
+
+    private static List<Store> storesOf(Side side) {
+        return side == Side.GOSSIP ? List.of(Store.values()) : List.of(Store.GENERIC);
     }
 
     /** Returns a Markdown table. */
@@ -132,7 +136,7 @@ final class BrowsingComparison {
 
     private List<Column> measure() throws IOException {
         try (cluster) {
-            start(Store.of(side));
+            start(storesOf(side));
             String warmUp = warmUp();
             double[] rates = new double[workloads.size()];
             int turns = Math.max(1, settings.measuredSeconds() / TURN_SECONDS);
@@ -144,7 +148,7 @@ final class BrowsingComparison {
             }
             checkUpdates();
             List<Column> columns = new ArrayList<>();
-            for (Store store : Store.of(side)) {
+            for (Store store : storesOf(side)) {
                 int writing = workloads.indexOf(new Workload(store, 1));
                 columns.add(new Column(
                         title(store),

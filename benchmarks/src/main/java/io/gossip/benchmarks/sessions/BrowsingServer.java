@@ -14,7 +14,6 @@ import io.vertx.ext.web.handler.SessionHandler;
 import io.vertx.ext.web.sstore.ClusteredSessionStore;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.lang.management.ManagementFactory;
-import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 
@@ -28,24 +27,18 @@ final class BrowsingServer extends VerticleBase {
         GENERIC,
         NONE;
 
-        static List<Store> of(Side side) {
-            return side == Side.GOSSIP ? List.of(values()) : List.of(GENERIC);
-        }
-
         String path() {
             return "/" + name();
         }
     }
 
     private final int port;
-    private final Side side;
     private final Random random;
     private long pending;
     private long updated;
 
-    BrowsingServer(int port, Side side) {
+    BrowsingServer(int port) {
         this.port = port;
-        this.side = side;
         this.random = new Random(port);
     }
 
@@ -54,7 +47,7 @@ final class BrowsingServer extends VerticleBase {
         Router router = Router.router(vertx);
         router.get(Store.NONE.path()).handler(request -> request.end("0123456789abcdef0123456789abcdef"));
         mount(router, Store.GENERIC, ClusteredSessionStore.create(vertx));
-        if (!side.isPeer() && ClassLoader.getSystemResource("io/gossip/cluster/GossipSessionStore.class") != null) {
+        if (ClassLoader.getSystemResource("io/gossip/cluster/GossipSessionStore.class") != null) {
             mount(router, Store.GOSSIP, GossipSessionStore.create(vertx, "gossip-sessions"));
         }
         router.get("/counters")

@@ -29,6 +29,8 @@ import java.util.stream.IntStream;
 /**
  * A member: a web application with clustered sessions, on the cluster manager that is on the class path. {@code /visit} is the
  * measured route, and the others serve the benchmark. It needs only Vert.x, so that it runs on the class path of every side.
+ *
+ * <p>This class and those that it uses must stay within Java 17, for which the script compiles them for Infinispan.
  */
 public final class SessionServer extends VerticleBase {
     static final String HOST = "127.0.0.1";
@@ -54,7 +56,7 @@ public final class SessionServer extends VerticleBase {
     /**
      * Joins the cluster and then opens the HTTP port. The member leaves gracefully on SIGTERM.
      *
-     * @param args the HTTP port, followed by the side if the member runs a {@code BrowsingServer} instead
+     * @param args the HTTP port, followed by {@code browsing} if the member runs a {@code BrowsingServer} instead
      */
     public static void main(String[] args) {
         // Without this, the threads of Vert.x would keep a member alive that has failed to start.
@@ -66,7 +68,7 @@ public final class SessionServer extends VerticleBase {
         Vertx vertx = Vertx.builder().with(options).buildClustered().await();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> vertx.close().await()));
         int port = Integer.parseInt(args[0]);
-        vertx.deployVerticle(args.length > 1 ? new BrowsingServer(port, Side.withId(args[1])) : new SessionServer(port))
+        vertx.deployVerticle(args.length > 1 ? new BrowsingServer(port) : new SessionServer(port))
                 .await();
     }
 

@@ -34,11 +34,11 @@ final class SessionServerProcess {
         this.index = index;
         this.deadline = deadline;
         this.log = BenchmarkPaths.LOGS.resolve(side.id() + "-" + index + ".log");
-        List<String> command = javaCommand(settings);
+        List<String> command = javaCommand(side, settings);
         command.addAll(side.properties(index, seedIndex, settings));
         command.addAll(List.of("-cp", side.classPath(), SessionServer.class.getName(), Integer.toString(port())));
         if (settings.writeEvery() > 0) {
-            command.add(side.id());
+            command.add("browsing");
         }
         this.process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -46,10 +46,10 @@ final class SessionServerProcess {
                 .start();
     }
 
-    /** Returns the start of a command that runs a JVM like those of the members. */
-    static List<String> javaCommand(RunSettings settings) {
+    /** Returns the start of a command that runs a JVM like those of the members of a side. */
+    static List<String> javaCommand(Side side, RunSettings settings) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Path.of(side.javaHome(), "bin", "java").toString());
         command.addAll(settings.jvmFlags());
         return command;
     }

@@ -75,8 +75,14 @@ enum Side {
         }
     }
 
+    /** Returns the members' Java installation. Infinispan 14 does not start on this one, so the script names a JDK 17. */
+    String javaHome() {
+        return System.getProperty(this == INFINISPAN ? "benchmark.infinispan.java.home" : "java.home");
+    }
+
     String classPath() {
-        return BenchmarkPaths.CLASSES + File.pathSeparator + libraries().resolve("*");
+        Path classes = this == INFINISPAN ? libraries().resolve("classes") : BenchmarkPaths.CLASSES;
+        return classes + File.pathSeparator + libraries().resolve("*");
     }
 
     /** Returns the system properties of the member with this index, as arguments of the JVM. */

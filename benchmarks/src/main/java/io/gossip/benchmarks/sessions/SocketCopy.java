@@ -45,7 +45,7 @@ public final class SocketCopy {
     /** Starts a receiver with the flags of a member, and returns the seconds until it has all values. */
     static double measure(RunSettings settings, Deadline deadline) throws IOException {
         try (ServerSocketChannel server = ServerSocketChannel.open().bind(loopback(0))) {
-            List<String> command = SessionServerProcess.javaCommand(settings);
+            List<String> command = SessionServerProcess.javaCommand(Side.GOSSIP, settings);
             command.addAll(List.of(
                     "-cp",
                     BenchmarkPaths.CLASSES.toString(),
