@@ -54,7 +54,7 @@ public record ConfigSources(@Nullable Path file, SettingSources sources) {
      */
     public LayeredConfiguration read() {
         try {
-            return sources.layeredOver(readFile());
+            return layeredOver(readFile());
         } catch (CommandException unreadable) {
             List<String> errors = allErrors(List.of(), Set.of());
             throw errors.size() == 1 ? unreadable : new ConfigException(errors);
@@ -75,7 +75,7 @@ public record ConfigSources(@Nullable Path file, SettingSources sources) {
             content = ParsedConfigFile.failed(unreadable.lines());
         }
         try {
-            ValidatedNodeConfig.of(sources.layeredOver(content.withErrors(usageErrors, misspelled)));
+            ValidatedNodeConfig.of(layeredOver(content.withErrors(usageErrors, misspelled)));
             return List.of();
         } catch (ConfigException invalid) {
             return invalid.errors();
@@ -104,6 +104,10 @@ public record ConfigSources(@Nullable Path file, SettingSources sources) {
                 .flatMap(setting -> setting.values().stream())
                 .map(Path::of);
         return Stream.concat(Stream.ofNullable(file), tokenFiles).toList();
+    }
+
+    private LayeredConfiguration layeredOver(ParsedConfigFile content) {
+        return sources.layeredOver(content.withErrors(sources.environment().errors(), Set.of()));
     }
 
     private ParsedConfigFile readFile() {

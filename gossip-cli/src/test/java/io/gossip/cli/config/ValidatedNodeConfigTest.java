@@ -368,7 +368,6 @@ final class ValidatedNodeConfigTest {
                     "silence-timeout",
                     "pause-timeout",
                     "peer-port",
-                    "life-line-port",
                     "max-event-streams",
                     "max-held-answers",
                     "event-log-bytes" -> null;
@@ -395,11 +394,9 @@ final class ValidatedNodeConfigTest {
     }
 
     @Test
-    void theHigherSourceWinsWithEitherNameOfThePeerPort() {
-        assertThat(peerPort(Map.of("GOSSIP_PEER_PORT", "7"), "--life-line-port=8"))
-                .isEqualTo(8);
-        assertThat(peerPort(Map.of("GOSSIP_LIFE_LINE_PORT", "8"), "--peer-port=7"))
-                .isEqualTo(7);
+    void readsThePeerPortAndIgnoresAServiceLink() {
+        assertThat(peerPort(Map.of("GOSSIP_PEER_PORT", "7"))).isEqualTo(7);
+        assertThat(peerPort(Map.of("GOSSIP_PEER_PORT", "7"), "--peer-port=8")).isEqualTo(8);
         assertThat(peerPort(Map.of("GOSSIP_PEER_PORT", "tcp://10.96.0.8:7281"))).isZero();
     }
 

@@ -168,9 +168,7 @@ final class DeferredChangePolicyIT {
         changes.put("life-line", "false");
         changes.put("silence-timeout", "9s");
         changes.put("pause-timeout", "9s");
-        changes.put("defaults", "0.6");
         changes.put("peer-port", "7281");
-        changes.put("life-line-port", "7281");
         return changes;
     }
 

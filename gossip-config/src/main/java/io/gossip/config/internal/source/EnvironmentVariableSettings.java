@@ -38,9 +38,15 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<Unknow
         unknown = List.copyOf(unknown);
     }
 
-    /** {@return one line for each unknown variable, without its value} */
+    /** {@return one line for each unknown variable that must not be ignored} */
+    public List<String> errors() {
+        return unknown.stream().flatMap(variable -> variable.error().stream()).toList();
+    }
+
+    /** {@return one line for each other unknown variable, without its value} */
     public List<String> warnings() {
         return unknown.stream()
+                .filter(variable -> variable.error().isEmpty())
                 .map(variable -> variable.warning("; correct its name or unset it"))
                 .toList();
     }

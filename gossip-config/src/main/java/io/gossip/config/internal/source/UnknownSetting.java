@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.source;
 
+import io.gossip.config.internal.key.RemovedKey;
 import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import java.util.Optional;
@@ -14,6 +15,18 @@ import java.util.Optional;
  */
 public record UnknownSetting(
         String kind, String name, String value, Optional<String> suggestion, Optional<String> foreignReason) {
+    /** {@return whether members once had this setting} */
+    public boolean isRemoved() {
+        return RemovedKey.named(name).isPresent();
+    }
+
+    /** {@return the error for a member that takes its settings from the process; empty if it may ignore this one} */
+    public Optional<String> error() {
+        return RemovedKey.named(name)
+                .filter(removed -> removed.changesPort() && !value.isBlank())
+                .map(removed -> name + ": " + removed.explanation());
+    }
+
     /**
      * Returns a warning, which never contains the value.
      *
@@ -23,7 +36,9 @@ public record UnknownSetting(
         // A mistyped separator makes the value part of the name, as in -Dgossip.token:VALUE or -Dgossip.secret.VALUE.
         String subject = kind + " "
                 + ErrorTextSanitizer.oneLine(ErrorMessageSecretRedactor.of(name.split("[^A-Za-z0-9._-]", 2)[0]));
-        return foreignReason
+        return RemovedKey.named(name)
+                .map(RemovedKey::explanation)
+                .or(() -> foreignReason)
                 .map(reason -> "Ignoring " + subject + ", because " + reason)
                 .orElse("Ignoring unknown " + subject
                         + suggestion

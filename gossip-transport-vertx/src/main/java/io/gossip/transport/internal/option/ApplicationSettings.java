@@ -84,7 +84,9 @@ public record ApplicationSettings(
      * @throws IllegalArgumentException with all errors, each naming its property, variable or line
      */
     public JsonObject node() {
-        return RawSetting.jsonOf(valid(ApplicationSettings::isOfNode), NodeOptionTable.OPTIONS);
+        List<String> removed =
+                unknown.stream().flatMap(setting -> setting.error().stream()).toList();
+        return RawSetting.jsonOf(valid(ApplicationSettings::isOfNode, removed), NodeOptionTable.OPTIONS);
     }
 
     /**
@@ -103,8 +105,13 @@ public record ApplicationSettings(
      * @throws IllegalArgumentException if one of them or the file has an error
      */
     public List<RawSetting> valid(Predicate<ConfigKey> keys) {
+        return valid(keys, List.of());
+    }
+
+    private List<RawSetting> valid(Predicate<ConfigKey> keys, List<String> otherErrors) {
         List<RawSetting> settings = settings(keys);
-        List<String> errors = new ArrayList<>(configuration.sourceErrors());
+        List<String> errors = new ArrayList<>(otherErrors);
+        errors.addAll(configuration.sourceErrors());
         settings.forEach(setting -> errors.addAll(setting.errors()));
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(ErrorMessageSecretRedactor.of(String.join("; ", errors)));

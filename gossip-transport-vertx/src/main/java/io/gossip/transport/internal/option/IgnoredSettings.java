@@ -89,7 +89,7 @@ public final class IgnoredSettings {
         }
         Set<String> texts = usedTexts();
         for (UnknownSetting unknown : found.unknown()) {
-            if (process.settle(unknown.name()) && !texts.containsAll(items(unknown.value()))) {
+            if (process.settle(unknown.name()) && (unknown.isRemoved() || !texts.containsAll(items(unknown.value())))) {
                 warnings.add(
                         unknown.warning(
                                 ". An embedded member has no such setting, so unless the application reads it, correct its name or remove it"));

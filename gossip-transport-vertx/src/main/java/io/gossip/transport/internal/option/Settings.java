@@ -22,11 +22,10 @@ public final class Settings {
             key -> key.metadata().scopes().contains(PROGRAM),
             "only applications have this setting, and not the gossip program");
 
-    /** The keys that an application accepts. It may set a key together with its alternative, and the options choose between them. */
+    /** The keys that an application accepts. */
     public static final ConfigKeyCatalog OF_APPLICATIONS = part(
                     key -> !key.metadata().scopes().equals(Set.of(PROGRAM)),
-                    "only the gossip program has this setting, and not an embedded member")
-            .withoutAlternatives();
+                    "only the gossip program has this setting, and not an embedded member");
 
     private Settings() {}
 
