@@ -28,7 +28,6 @@ final class SimulatedMemberFactory {
     private final Scenario scenario;
     private final Map<String, String> initialKeys = new LinkedHashMap<>();
     private final SharedInstances shared;
-    private final BitSet older;
     private final BitSet rustLike;
     private final boolean runsAsNode;
     private final boolean hasRollout;
@@ -39,7 +38,6 @@ final class SimulatedMemberFactory {
         this.hasRollout = scenario.engine().rollout().isPresent();
         // Four times the required capacity makes evictions by hash collision rare.
         this.shared = new SharedInstances(Math.min(1 << 18, 4 * scenario.members() * (1 + scenario.initialKeys())));
-        this.older = NetworkFaultModel.bits(scenario.engine().older());
         this.rustLike = NetworkFaultModel.bits(scenario.engine().rustLike());
         String value = "x".repeat(scenario.initialValueBytes());
         for (int i = 1; i <= scenario.initialKeys(); i++) {
@@ -110,16 +108,14 @@ final class SimulatedMemberFactory {
         GossipConfig.Builder config = scenario.engine().config(identity).sharedInstances(shared);
         if (!hasExtensions(number)) {
             config.pushPause(Duration.ZERO).quickStart(false).adaptive(false);
+            config.detector(config.build().detector().with(DetectorRule.REFERENCE));
         }
         if (speaksV2()) {
-            // Each kind of member uses a different protocol version, so that all three versions meet.
+            // Rust members use V0 or V1, so all three versions meet.
             config.protocolVersion(
                     hasExtensions(number)
                             ? ProtocolChoice.AUTO
-                            : older.get(number) ? ProtocolChoice.V1 : ProtocolChoice.V0);
-        }
-        if (rustLike.get(number)) {
-            config.detector(config.build().detector().with(DetectorRule.REFERENCE));
+                            : number % 2 == 0 ? ProtocolChoice.V1 : ProtocolChoice.V0);
         }
         return config.build();
     }
@@ -135,6 +131,6 @@ final class SimulatedMemberFactory {
 
     /** {@return whether a member has eager push, quick start and the life line} */
     boolean hasExtensions(int number) {
-        return !older.get(number) && !rustLike.get(number);
+        return !rustLike.get(number);
     }
 }

@@ -20,7 +20,6 @@ final class MutableEngineSettings {
     int datagramBytes;
     int maxMembers;
     Duration pushPause;
-    MemberSet older;
     MemberSet rustLike;
     Duration lifeLine;
     boolean sealed;
@@ -39,7 +38,6 @@ final class MutableEngineSettings {
         datagramBytes = from.datagramBytes();
         maxMembers = from.maxMembers();
         pushPause = from.pushPause();
-        older = from.older();
         rustLike = from.rustLike();
         lifeLine = from.lifeLine();
         sealed = from.sealed();
@@ -60,7 +58,6 @@ final class MutableEngineSettings {
                 datagramBytes,
                 maxMembers,
                 pushPause,
-                older,
                 rustLike,
                 lifeLine,
                 sealed,

@@ -179,15 +179,9 @@ public final class ScenarioBuilder {
         return this;
     }
 
-    /** Sets the members without eager push, quick start, the life line and protocol V2. The default is none. */
-    public ScenarioBuilder older(MemberSet value) {
-        engine.older = value;
-        return this;
-    }
-
     /**
-     * Sets the members that behave like chitchat: they have no eager push and use its failure detector. The default is
-     * none.
+     * Sets the members that behave like chitchat: they have no eager push, quick start, life line or protocol V2, and
+     * use its failure detector. The default is none.
      */
     public ScenarioBuilder rustLike(MemberSet value) {
         engine.rustLike = value;

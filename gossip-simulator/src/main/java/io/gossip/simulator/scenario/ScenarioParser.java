@@ -88,7 +88,9 @@ final class ScenarioParser {
             case "protocol" -> builder.protocol(words.oneOf(ProtocolVersion.values(), EngineSettings::word));
             case "fanout" -> builder.fanout((int) words.integer(1, 64));
             case "push-pause" -> builder.pushPause(words.duration());
-            case "older" -> builder.older(words.members());
+            case "older" ->
+                throw new ScenarioException(
+                        "'older' no longer exists. For members without eager push and V2, use 'rust-like'");
             case "rust-like" -> builder.rustLike(words.members());
             case "sealed" -> builder.sealed(true);
             case "life-line" -> builder.lifeLine(words.duration());
@@ -105,7 +107,7 @@ final class ScenarioParser {
                 if (!EngineOptions.exists(first)) {
                     throw new ScenarioException(
                             "expected about, members, seed-nodes, start-every, keys, node-id-bytes, duration, at-most, random-seed, "
-                                    + "interval, protocol, fanout, push-pause, older, rust-like, life-line, sealed, detector, detector-rule, grace, limits, "
+                                    + "interval, protocol, fanout, push-pause, rust-like, life-line, sealed, detector, detector-rule, grace, limits, "
                                     + "state-limit, " + EngineOptions.keywords()
                                     + ", network, excuse, expect or at, got '"
                                     + first + "'");

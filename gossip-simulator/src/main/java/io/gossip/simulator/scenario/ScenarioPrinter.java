@@ -42,7 +42,6 @@ final class ScenarioPrinter {
         unlessDefault(engine, defaults, e -> "protocol " + EngineSettings.word(e.protocol()));
         unlessDefault(engine, defaults, e -> "fanout " + e.fanout());
         unlessDefault(engine, defaults, e -> "push-pause " + QuantityFormat.text(e.pushPause()));
-        unlessDefault(engine, defaults, e -> "older " + e.older());
         unlessDefault(engine, defaults, e -> "rust-like " + e.rustLike());
         unlessDefault(engine, defaults, e -> "life-line " + QuantityFormat.text(e.lifeLine()));
         unlessDefault(engine, defaults, e -> "state-limit " + e.stateBytes());

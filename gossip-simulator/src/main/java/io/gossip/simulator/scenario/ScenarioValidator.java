@@ -44,7 +44,6 @@ final class ScenarioValidator {
                         + " of virtual time, got " + duration
                         + "; shorten 'duration' or 'at-most', or schedule the actions and expectations earlier");
         within(seedNodes, members);
-        within(engine.older(), members);
         within(engine.rustLike(), members);
         engine.regions().groups().forEach(group -> within(group, members));
         engine.rollout().ifPresent(rollout -> check(rollout, members, duration, engine.interval()));

@@ -41,10 +41,10 @@ class FragmentLossTest {
     @ValueSource(strings = {"fragment-loss", "fragments-dropped"})
     void membersThatDoNotAdaptFailTheScenario(String name) {
         Scenario scenario = Catalogue.read(name);
-        Scenario older = scenario.toBuilder()
-                .older(MemberSet.range(1, scenario.members()))
+        Scenario rustLike = scenario.toBuilder()
+                .rustLike(MemberSet.range(1, scenario.members()))
                 .build();
 
-        assertThat(Simulation.run(older).violations()).isNotEmpty();
+        assertThat(Simulation.run(rustLike).violations()).isNotEmpty();
     }
 }

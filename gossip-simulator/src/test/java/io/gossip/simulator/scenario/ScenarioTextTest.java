@@ -63,6 +63,7 @@ class ScenarioTextTest {
                 "members 5; line 1: expected 'scenario NAME' first, got 'members'",
                 "scenario; line 1: expected a name, got the end of the line",
                 "scenario a|membres 5; line 2: expected about, members, seed-nodes",
+                "scenario a|older 2-3; line 2: 'older' no longer exists. For members without eager push and V2, use 'rust-like'",
                 "scenario a|members five; line 2: expected a whole number from 1 to 100000, got 'five'",
                 "scenario a|interval 10; line 2: expected a duration like 100ms, 1.5s or 2m, got '10'",
                 "scenario a|at 5s explode 3; line 2: expected write, write-ttl, delete",

@@ -14,6 +14,7 @@ import io.gossip.simulator.scenario.NetworkSettings.Loss;
 import io.gossip.simulator.scenario.Scenario;
 import io.gossip.simulator.scenario.ScenarioBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -62,12 +63,7 @@ public final class RandomScenarios {
                 .randomSeed(randomSeed);
         // A separate generator, so that a random seed keeps producing the same faults.
         RandomGenerator features = new SplittableRandom(~randomSeed);
-        if (features.nextInt(4) == 0) {
-            builder.older(MemberSet.range(1 + features.nextInt(members), members));
-        }
-        if (features.nextInt(4) == 0) {
-            builder.rustLike(MemberSet.of(1 + features.nextInt(members)));
-        }
+        builder.rustLike(rustLike(features));
         if (features.nextInt(3) == 0) {
             builder.lifeLine(Duration.ofMillis(1 + features.nextInt(300)));
         }
@@ -78,6 +74,18 @@ public final class RandomScenarios {
         for (int waits = features.nextBoolean() ? features.nextInt(8) : 0; waits > 0; waits--) {
             writeAndAwait(features);
         }
+    }
+
+    private MemberSet rustLike(RandomGenerator own) {
+        List<MemberSet.Range> ranges = new ArrayList<>();
+        if (own.nextInt(4) == 0) {
+            ranges.add(new MemberSet.Range(1 + own.nextInt(members), members));
+        }
+        if (own.nextInt(4) == 0) {
+            int single = 1 + own.nextInt(members);
+            ranges.add(new MemberSet.Range(single, single));
+        }
+        return new MemberSet(ranges);
     }
 
     private void writeAndAwait(RandomGenerator own) {
@@ -112,8 +120,7 @@ public final class RandomScenarios {
 
     private static boolean allHaveTheSecret(Scenario scenario) {
         EngineSettings engine = scenario.engine();
-        return engine.older().equals(EngineSettings.DEFAULT.older())
-                && engine.rustLike().equals(EngineSettings.DEFAULT.rustLike())
+        return engine.rustLike().equals(EngineSettings.DEFAULT.rustLike())
                 && scenario.steps().stream().noneMatch(step -> step.action() instanceof Action.Hostile);
     }
 

@@ -33,7 +33,6 @@ final class ScenarioMemberReducer {
         return scenario.toBuilder()
                 .members(max)
                 .seedNodes(scenario.seedNodes().upTo(max))
-                .older(scenario.engine().older().upTo(max))
                 .rustLike(scenario.engine().rustLike().upTo(max))
                 .steps(steps)
                 .expectations(untouched)

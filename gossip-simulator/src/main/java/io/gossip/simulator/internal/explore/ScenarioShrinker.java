@@ -96,7 +96,6 @@ final class ScenarioShrinker {
                 s -> s.toBuilder().seedNodes(MemberSet.of(1)).build(),
                 s -> s.toBuilder().startEvery(Duration.ofMillis(10)).build(),
                 s -> s.toBuilder().protocol(ProtocolVersion.V0).build(),
-                s -> s.toBuilder().older(new MemberSet(List.of())).build(),
                 s -> s.toBuilder().rustLike(new MemberSet(List.of())).build(),
                 s -> s.toBuilder().sealed(false).build(),
                 s -> s.toBuilder().lifeLine(Duration.ZERO).build(),
