@@ -4,7 +4,7 @@ package io.gossip.explorer;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.internal.simulation.Member;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The first of three members uses consistent data as it starts. */
 class BootstrapWaitTest {
-    private static Future<Long> startFirst(Fleet fleet, Defaults defaults) {
-        defaults.applyTo(fleet.options);
+    private static Future<Long> startFirst(Fleet fleet, Tolerance tolerance) {
+        tolerance.applyTo(fleet.options);
         Member first = fleet.launch(fleet.newHost("data"));
         fleet.data.add(first);
         fleet.simulation.await(first.ready());
@@ -26,7 +26,7 @@ class BootstrapWaitTest {
     @Test
     void anOperationWaitsForTheOtherMembers() {
         Fleet.run(1, fleet -> {
-            Future<Long> operation = startFirst(fleet, Defaults.V0_6);
+            Future<Long> operation = startFirst(fleet, Tolerance.NO_WAITS);
             fleet.simulation.sleep(ofSeconds(40));
 
             fleet.start(2, 0);
@@ -43,10 +43,10 @@ class BootstrapWaitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE, 5", "V0_6, 125", "CURRENT, 180"})
-    void theWaitIsBounded(Defaults defaults, int seconds) {
+    @CsvSource({"NONE, 5", "NO_WAITS, 125", "FULL, 180"})
+    void theWaitIsBounded(Tolerance tolerance, int seconds) {
         Fleet.run(1, fleet -> {
-            Future<Long> operation = startFirst(fleet, defaults);
+            Future<Long> operation = startFirst(fleet, tolerance);
 
             assertThat(fleet.simulation.runUntil(operation::isComplete, ofSeconds(seconds - 1)))
                     .isFalse();
@@ -58,7 +58,7 @@ class BootstrapWaitTest {
     @Test
     void aPauseDoesNotProlongTheWait() {
         Fleet.run(1, fleet -> {
-            Future<Long> operation = startFirst(fleet, Defaults.V0_6);
+            Future<Long> operation = startFirst(fleet, Tolerance.NO_WAITS);
             fleet.simulation.sleep(ofSeconds(1));
 
             fleet.data.get(0).pause().endAfter(ofSeconds(100));
@@ -70,8 +70,8 @@ class BootstrapWaitTest {
         });
     }
 
-    private static Future<Long> restartFirst(DurableCluster cluster, Defaults defaults) {
-        defaults.applyTo(cluster.options);
+    private static Future<Long> restartFirst(DurableCluster cluster, Tolerance tolerance) {
+        tolerance.applyTo(cluster.options);
         cluster.form(3);
         cluster.powerOff(0, 1, 2);
         cluster.start(0);
@@ -82,7 +82,7 @@ class BootstrapWaitTest {
     void aRestartedDurableMemberWaitsForItsFirstLeaderOnly() {
         DurableCluster.run(cluster -> {
             cluster.options.setOperationTimeout(ofSeconds(10));
-            Future<Long> read = restartFirst(cluster, Defaults.CURRENT);
+            Future<Long> read = restartFirst(cluster, Tolerance.FULL);
             cluster.sleep(70);
 
             cluster.start(1);
@@ -101,17 +101,17 @@ class BootstrapWaitTest {
     @Test
     void withoutAnOperationTimeoutAStoredGroupEndsTheWait() {
         DurableCluster.run(cluster -> {
-            Future<Long> read = restartFirst(cluster, Defaults.V0_6);
+            Future<Long> read = restartFirst(cluster, Tolerance.NO_WAITS);
 
             assertThat(cluster.simulation.runUntil(read::failed, ofSeconds(6))).isTrue();
         });
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "V0_6"})
-    void aStopEndsTheWait(Defaults defaults) {
+    @EnumSource(names = {"FULL", "NO_WAITS"})
+    void aStopEndsTheWait(Tolerance tolerance) {
         Fleet.run(1, fleet -> {
-            Future<Long> operation = startFirst(fleet, defaults);
+            Future<Long> operation = startFirst(fleet, tolerance);
             fleet.simulation.sleep(ofSeconds(10));
 
             fleet.data.get(0).stop();

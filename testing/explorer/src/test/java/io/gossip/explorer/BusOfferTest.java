@@ -158,7 +158,7 @@ class BusOfferTest {
                     .unconfirmed();
         }
 
-        /** Announces what 0.9.0 does, or a member that could not patch its bus. */
+        /** Announces what a member does that could not patch its bus. */
         void dropCapability(Member member) {
             cluster.call(
                     member,

@@ -159,7 +159,6 @@ class DroppedFragmentsTest {
         });
     }
 
-    /** A member of 0.9.0 has a peer port, and does not announce the tunnel. */
     @ParameterizedTest
     @NullSource
     @ValueSource(strings = {"0", "65536", "99999999999", "port"})

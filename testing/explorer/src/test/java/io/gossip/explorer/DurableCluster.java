@@ -10,7 +10,7 @@ import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.consistent.ConsistentData;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -57,11 +57,11 @@ final class DurableCluster {
         run(Long.getLong("gossip.seed", 1), body);
     }
 
-    /** Runs twice: with the default settings, and with {@link Defaults#NONE}, where a voter that stops leaves the group. */
+    /** Runs twice: with the default settings, and with {@link Tolerance#NONE}, where a voter that stops leaves the group. */
     static void runWithBothDefaults(Consumer<DurableCluster> body) {
         run(body);
         run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             body.accept(cluster);
         });
     }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.common.internal.status.Durability;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.consistent.ConsistentData;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Port;
@@ -217,7 +217,7 @@ class DurableGroupTest {
     @Test
     void resumedVotersAreRenewedBesideAMemberWithoutADirectory() {
         DurableCluster.run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             cluster.form(3);
             cluster.powerOff(0, 1, 2);
             cluster.start(0, 1);
@@ -293,7 +293,7 @@ class DurableGroupTest {
     @Test
     void membersThatLeftWaitForTheLastVoterAndNameIt() {
         DurableCluster.run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             cluster.form(3);
             cluster.stop(0, 1);
             cluster.add(2, 1);
@@ -312,7 +312,7 @@ class DurableGroupTest {
     @Test
     void anOperatorRestartsFromTheLatestRetiredLog() {
         DurableCluster.run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             cluster.form(3);
             cluster.stop(0);
             cluster.add(1, 1);

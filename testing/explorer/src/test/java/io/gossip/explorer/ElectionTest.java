@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.cluster.KeyedBus;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -158,19 +158,19 @@ class ElectionTest {
 
     @Test
     void keysSingletonsAndTheLeadershipLeaveALostMachineAsQuickly() {
-        Map<String, Long> before = meanFailoverMillis(Defaults.V0_6);
-        Map<String, Long> after = meanFailoverMillis(Defaults.CURRENT);
+        Map<String, Long> before = meanFailoverMillis(Tolerance.NO_WAITS);
+        Map<String, Long> after = meanFailoverMillis(Tolerance.FULL);
         System.out.println("Failover in ms without an operation timeout: " + before + ", and with one: " + after);
 
         assertThat(after).hasSize(3);
         before.forEach((what, millis) -> assertThat(after.get(what)).as(what).isLessThanOrEqualTo(millis * 11 / 10));
     }
 
-    private static Map<String, Long> meanFailoverMillis(Defaults defaults) {
+    private static Map<String, Long> meanFailoverMillis(Tolerance tolerance) {
         int runs = 8 * RUNS;
         Map<String, Long> sums = new TreeMap<>();
         for (int seed = 1; seed <= runs; seed++) {
-            Simulation.call(seed, simulation -> failoverMillis(simulation, defaults))
+            Simulation.call(seed, simulation -> failoverMillis(simulation, tolerance))
                     .forEach((what, millis) -> sums.merge(what, millis, Long::sum));
         }
         sums.replaceAll((what, sum) -> sum / runs);
@@ -178,8 +178,8 @@ class ElectionTest {
     }
 
     /** Powers off a machine that leads, runs a singleton and owns a key. */
-    private static Map<String, Long> failoverMillis(Simulation simulation, Defaults defaults) {
-        SingletonCluster cluster = new SingletonCluster(simulation, 3, 1, defaults.applyTo(new GossipNodeOptions()));
+    private static Map<String, Long> failoverMillis(Simulation simulation, Tolerance tolerance) {
+        SingletonCluster cluster = new SingletonCluster(simulation, 3, 1, tolerance.applyTo(new GossipNodeOptions()));
         Member lost = cluster.leader();
         Member other = cluster.follower();
         cluster.deploy(lost);

@@ -10,7 +10,7 @@ import io.gossip.common.internal.status.BusUsage;
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Connection.Direction;
@@ -120,7 +120,7 @@ class EventBusTest {
     })
     void withoutKeptMessagesADroppedConnectionIsReplacedWithinThePingTime(
             boolean hasSecret, boolean isBusy, Direction direction) {
-        run(Defaults.NONE, hasSecret, bus -> {
+        run(Tolerance.NONE, hasSecret, bus -> {
             bus.stream(1);
             Connection dead = bus.connections().get(0);
             dead.drop(direction);
@@ -320,11 +320,12 @@ class EventBusTest {
     }
 
     private void run(boolean hasSecret, Consumer<Bus> body) {
-        run(Defaults.CURRENT, hasSecret, body);
+        run(Tolerance.FULL, hasSecret, body);
     }
 
-    private void run(Defaults defaults, boolean hasSecret, Consumer<Bus> body) {
-        GossipNodeOptions options = defaults.applyTo(new GossipNodeOptions())
+    private void run(Tolerance tolerance, boolean hasSecret, Consumer<Bus> body) {
+        GossipNodeOptions options = tolerance
+                .applyTo(new GossipNodeOptions())
                 .setMaxBusQueueBytes(LIMIT)
                 .setPhiThreshold(1_000)
                 .setSecretFile(hasSecret ? secretFile : null);

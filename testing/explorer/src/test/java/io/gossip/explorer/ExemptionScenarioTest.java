@@ -114,7 +114,7 @@ class ExemptionScenarioTest {
     void aMemberThatResumesOutOfContactStillSendsRequestsToALostMachine() {
         Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
                 .withoutConsistentData()
-                .with(Trait.DEFAULTS_NONE)
+                .with(Trait.NO_TOLERANCE)
                 .startAll()
                 .sleep(6_000)
                 .isolate(1, 43_000)
@@ -182,7 +182,7 @@ class ExemptionScenarioTest {
     @Test
     void aSuspendProlongsTheWaitForTheFirstBootstrap() {
         Scenario scenario = Scenario.of(1, 3, Seeds.NAME)
-                .with(Trait.DEFAULTS_0_6)
+                .with(Trait.NO_WAITS)
                 .start(1)
                 .awaitReady(1)
                 .sleep(5_000)
@@ -264,7 +264,7 @@ class ExemptionScenarioTest {
     private static Scenario withAbsentVoter() {
         return Scenario.of(1, 3, Seeds.ALL)
                 .with(Trait.DISKS)
-                .with(Trait.DEFAULTS_0_6)
+                .with(Trait.NO_WAITS)
                 .startAll()
                 .sleep(4_300)
                 .powerOff(3)

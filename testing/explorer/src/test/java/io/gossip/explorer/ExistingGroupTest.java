@@ -4,7 +4,7 @@ package io.gossip.explorer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.ConsistentData;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -35,10 +35,10 @@ class ExistingGroupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CURRENT, 180", "NONE, 25"})
-    void membersWithoutTheirVolumesWaitAndResumeWithThem(Defaults defaults, int limitSeconds) {
+    @CsvSource({"FULL, 180", "NONE, 25"})
+    void membersWithoutTheirVolumesWaitAndResumeWithThem(Tolerance tolerance, int limitSeconds) {
         DurableCluster.run(cluster -> {
-            defaults.applyTo(cluster.options);
+            tolerance.applyTo(cluster.options);
             cluster.form(3);
             restartWithoutVolumes(cluster);
             Future<Long> invoice =

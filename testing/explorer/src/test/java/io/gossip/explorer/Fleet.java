@@ -8,7 +8,7 @@ import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.consistent.ConsistentData;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -52,11 +52,11 @@ final class Fleet {
         Simulation.run(randomSeed, simulation -> body.accept(new Fleet(simulation)));
     }
 
-    /** Runs twice: with the default settings, and with {@link Defaults#NONE}. */
+    /** Runs twice: with the default settings, and with {@link Tolerance#NONE}. */
     static void runWithBothDefaults(long randomSeed, Consumer<Fleet> body) {
         run(randomSeed, body);
         run(randomSeed, fleet -> {
-            Defaults.NONE.applyTo(fleet.options);
+            Tolerance.NONE.applyTo(fleet.options);
             body.accept(fleet);
         });
     }

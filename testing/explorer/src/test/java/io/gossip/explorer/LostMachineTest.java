@@ -10,7 +10,7 @@ import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.KeyChange;
 import io.gossip.explorer.check.Checker;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
@@ -214,7 +214,7 @@ class LostMachineTest {
     @Test
     @Tag("long")
     void withAPauseTimeoutLossesAndCrashesAreDetectedAsQuickly() {
-        List<Duration> without = meanTimesBesideAPause(Defaults.NONE.applyTo(new GossipNodeOptions()));
+        List<Duration> without = meanTimesBesideAPause(Tolerance.NONE.applyTo(new GossipNodeOptions()));
         List<Duration> with = meanTimesBesideAPause(new GossipNodeOptions());
         System.out.println(MEMBERS + " members detect a loss and a crash in " + with
                 + ", and without a pause timeout in " + without);

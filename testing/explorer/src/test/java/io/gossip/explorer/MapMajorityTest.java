@@ -40,7 +40,7 @@ class MapMajorityTest {
 
     private static final long BROKEN_LINK_MILLIS = 1_000;
 
-    /** The time for which a write of 0.9.0 waited for a silent member. */
+    /** The longest time for which a write may wait for a silent member. */
     private static final long WRITE_MILLIS = 1_100;
 
     private static final int BEFORE_SECONDS = 2;

@@ -14,8 +14,8 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.MapUsage;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.explorer.check.Checker;
-import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.run.Runner;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.RandomScenario;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
@@ -97,11 +97,11 @@ class MapTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "NONE"})
-    void aClearThatLosesItsMajorityTimesOutAndDoesNotDenyItsEffect(Defaults defaults) {
+    @EnumSource(names = {"FULL", "NONE"})
+    void aClearThatLosesItsMajorityTimesOutAndDoesNotDenyItsEffect(Tolerance tolerance) {
         Simulation.run(1, simulation -> {
             List<Member> members =
-                    cluster(simulation, 2, options -> defaults.applyTo(options).setPhiThreshold(1_000));
+                    cluster(simulation, 2, options -> tolerance.applyTo(options).setPhiThreshold(1_000));
 
             assertThat(clearBesideAPausedPeer(simulation, members).cause())
                     .isInstanceOf(TimeoutException.class)

@@ -10,7 +10,7 @@ import io.gossip.common.status.ClusterManagerStatus;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.common.status.ClusterManagerStatus.Operation;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -111,11 +111,11 @@ class MapTimingTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "NONE"})
-    void reportsEveryTimeoutThatAFrozenMemberCauses(Defaults defaults) {
+    @EnumSource(names = {"FULL", "NONE"})
+    void reportsEveryTimeoutThatAFrozenMemberCauses(Tolerance tolerance) {
         Simulation.run(1, simulation -> {
             Sessions sessions = new Sessions(simulation);
-            defaults.applyTo(sessions.options).setPhiThreshold(1_000);
+            tolerance.applyTo(sessions.options).setPhiThreshold(1_000);
             Member writer = sessions.start("writer");
             sessions.start("other");
             Member frozen = sessions.start("frozen");

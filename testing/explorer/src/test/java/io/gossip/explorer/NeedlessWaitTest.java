@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.status.Health;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -86,10 +86,10 @@ class NeedlessWaitTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "NONE"})
-    void aNewMemberDoesNotMakeOneThatResumesWaitForALostMachine(Defaults defaults) {
+    @EnumSource(names = {"FULL", "NONE"})
+    void aNewMemberDoesNotMakeOneThatResumesWaitForALostMachine(Tolerance tolerance) {
         Simulation.run(1, simulation -> {
-            GossipNodeOptions options = defaults.applyTo(new GossipNodeOptions());
+            GossipNodeOptions options = tolerance.applyTo(new GossipNodeOptions());
             List<Member> members = cluster(simulation, 3, options);
             members.get(2).host().powerOff();
             awaitMembers(simulation, members.get(1), 2);

@@ -5,7 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.check.Checker;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
@@ -45,8 +45,8 @@ class NodeLeftTest {
         }
     }
 
-    private static Watch start(TestCluster cluster, Defaults defaults) {
-        defaults.applyTo(cluster.options()).setExpectedMembers(null);
+    private static Watch start(TestCluster cluster, Tolerance tolerance) {
+        tolerance.applyTo(cluster.options()).setExpectedMembers(null);
         List<TestMember> members = cluster.start();
         cluster.runFor(ofSeconds(10));
         Watch watch = new Watch(
@@ -57,7 +57,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void withoutKeptMessagesASilentMemberLosesItsRoutesButStaysListed(TestCluster cluster) {
-        Watch watch = start(cluster, Defaults.V0_6);
+        Watch watch = start(cluster, Tolerance.NO_WAITS);
         cluster.await(watch.victim
                 .vertx()
                 .eventBus()
@@ -85,7 +85,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void aMemberLeavesAfterTheDelayAndMayStillReturn(TestCluster cluster) {
-        Watch watch = start(cluster, Defaults.CURRENT);
+        Watch watch = start(cluster, Tolerance.FULL);
 
         cluster.partition(watch.victim);
         cluster.runFor(ofSeconds(60));
@@ -103,7 +103,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void withoutTheDelayAMemberLeavesWhenItIsDeclaredDead(TestCluster cluster) {
-        Watch watch = start(cluster, Defaults.NONE);
+        Watch watch = start(cluster, Tolerance.NONE);
 
         cluster.partition(watch.victim);
         cluster.runFor(ofSeconds(6));
@@ -114,7 +114,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void aLeaveAndACrashAreReportedAtOnce(TestCluster cluster) {
-        Watch watch = start(cluster, Defaults.CURRENT);
+        Watch watch = start(cluster, Tolerance.FULL);
 
         cluster.await(watch.victim.stop());
         cluster.runFor(ofSeconds(1));
@@ -127,7 +127,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void aNewGenerationEndsTheWait(TestCluster cluster) {
-        Watch watch = start(cluster, Defaults.CURRENT);
+        Watch watch = start(cluster, Tolerance.FULL);
         watch.victim.powerOff();
         cluster.heal();
         assertThat(watch.isListed()).isTrue();
@@ -140,7 +140,7 @@ class NodeLeftTest {
 
     @ClusterTest
     void aPauseOfTheObserverDoesNotUseUpTheDelay(TestCluster cluster) {
-        Watch watch = start(cluster, Defaults.CURRENT);
+        Watch watch = start(cluster, Tolerance.FULL);
         cluster.partition(watch.victim);
         cluster.runFor(ofSeconds(10));
 
@@ -158,7 +158,7 @@ class NodeLeftTest {
             for (int i = 0; i < 3; i++) {
                 Host host = fleet.newHost("data");
                 fleet.data.add(host.start(
-                        Defaults.NONE.applyTo(new GossipNodeOptions(fleet.options).setNodeId(host.toString()))));
+                        Tolerance.NONE.applyTo(new GossipNodeOptions(fleet.options).setNodeId(host.toString()))));
             }
             fleet.start(0, 0);
             for (int i = 0; i < 3; i++) {
@@ -184,7 +184,7 @@ class NodeLeftTest {
         Expect.passes(
                 Scenario.of(1, 5, Seeds.ALL)
                         .withoutConsistentData()
-                        .with(Trait.DEFAULTS_0_6)
+                        .with(Trait.NO_WAITS)
                         .startAll()
                         .sleep(6_000)
                         .kill(1)
@@ -199,7 +199,7 @@ class NodeLeftTest {
     void aPredecessorThatStillSeemsLiveDoesNotEndTheDelayOfItsSilentSuccessor() {
         Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
                 .withoutConsistentData()
-                .with(Trait.DEFAULTS_0_6)
+                .with(Trait.NO_WAITS)
                 .with(Trait.FULL_WORKLOAD)
                 .startAll()
                 .sleep(5_000)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.explorer.check.Checker;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.Scenario;
 import io.gossip.explorer.scenario.Seeds;
 import io.gossip.explorer.scenario.Trait;
@@ -28,7 +28,7 @@ class OlderCopyTest {
     void twoStartsFromOneCopyGetDifferentIdentitiesWhileItsGenerationIsAheadOfTheClock() {
         Scenario scenario = Scenario.of(1, 3, Seeds.ALL)
                 .with(Trait.DISKS)
-                .with(Trait.DEFAULTS_0_6)
+                .with(Trait.NO_WAITS)
                 .jumpClock(2, 600_000, 5_000)
                 .startAll()
                 .sleep(6_000)
@@ -51,7 +51,7 @@ class OlderCopyTest {
     @ValueSource(booleans = {false, true})
     void aSoleVoterIsParkedByAMemberThatHasCommittedMore(boolean hasRunAlone) {
         DurableCluster.run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             writeAfterACopyOfTheLastVoter(cluster);
             cluster.stop(2, 1, 0);
             putCopyBack(cluster);
@@ -108,7 +108,7 @@ class OlderCopyTest {
     @Test
     void aCopyStaysParkedWithoutThatMemberUntilAnOperatorChoosesIt() {
         DurableCluster.run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             writeAfterACopyOfTheLastVoter(cluster);
             cluster.stop(2, 1, 0);
             putCopyBack(cluster);
@@ -127,7 +127,7 @@ class OlderCopyTest {
     @Test
     void aParkedCopyGetsANewReplicaFromVotersThatHaveAQuorum() {
         DurableCluster.run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             writeAfterACopyOfTheLastVoter(cluster);
             cluster.powerOff(0, 1, 2);
             putCopyBack(cluster);
@@ -172,7 +172,7 @@ class OlderCopyTest {
     @Test
     void copiesOfSeveralVotersSayWhyTheyElectNoLeader() {
         DurableCluster.run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             cluster.form(3);
             cluster.host(0).disk().copyTo(cluster.host(ARCHIVE));
             cluster.host(1).disk().copyTo(cluster.host(ARCHIVE - 1));
@@ -194,7 +194,7 @@ class OlderCopyTest {
     @Test
     void aLaterLogIsKeptBesideAGroupThatHasContinuedFromACopy() {
         DurableCluster.run(cluster -> {
-            Defaults.NONE.applyTo(cluster.options);
+            Tolerance.NONE.applyTo(cluster.options);
             writeAfterACopyOfTheLastVoter(cluster);
             cluster.stop(2, 1, 0);
             putCopyBack(cluster);

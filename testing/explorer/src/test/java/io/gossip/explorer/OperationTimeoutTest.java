@@ -9,7 +9,7 @@ import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.gossip.consistent.ClusterSingleton;
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.OverloadedException;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.internal.simulation.Member;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Where the waiting of {@code operation-timeout} ends. */
 class OperationTimeoutTest {
-    private static Member start(Fleet fleet, Defaults defaults) {
-        defaults.applyTo(fleet.options);
+    private static Member start(Fleet fleet, Tolerance tolerance) {
+        tolerance.applyTo(fleet.options);
         fleet.start(3, 0);
         fleet.increment(fleet.data.get(0));
         return fleet.data.get(0);
@@ -51,7 +51,7 @@ class OperationTimeoutTest {
     @Test
     void healthAndWebSessionsDoNotWaitWithAnOperation() {
         Fleet.run(1, fleet -> {
-            Member member = start(fleet, Defaults.CURRENT);
+            Member member = start(fleet, Tolerance.FULL);
             isolate(fleet, member);
             Future<Long> operation = member.call(OperationTimeoutTest::increment);
 
@@ -68,10 +68,10 @@ class OperationTimeoutTest {
 
     @Test
     void anIsolatedMemberStopsNoLaterThanWithoutTheSetting() {
-        Map<Defaults, Long> ticks = new EnumMap<>(Defaults.class);
-        for (Defaults defaults : List.of(Defaults.V0_6, Defaults.CURRENT)) {
+        Map<Tolerance, Long> ticks = new EnumMap<>(Tolerance.class);
+        for (Tolerance tolerance : List.of(Tolerance.NO_WAITS, Tolerance.FULL)) {
             Fleet.run(1, fleet -> {
-                Member member = start(fleet, defaults);
+                Member member = start(fleet, tolerance);
                 isolate(fleet, member);
                 fleet.at(member, owner -> {
                     Future<Long> waiting = increment(owner);
@@ -89,16 +89,16 @@ class OperationTimeoutTest {
 
                 assertThat(fleet.simulation.runUntil(member::hasEnded, ofSeconds(200)))
                         .isTrue();
-                ticks.put(defaults, Math.round((fleet.simulation.nowNanos() - beginNanos) / 1e8));
+                ticks.put(tolerance, Math.round((fleet.simulation.nowNanos() - beginNanos) / 1e8));
             });
         }
-        assertThat(ticks.get(Defaults.CURRENT)).isLessThanOrEqualTo(ticks.get(Defaults.V0_6));
+        assertThat(ticks.get(Tolerance.FULL)).isLessThanOrEqualTo(ticks.get(Tolerance.NO_WAITS));
     }
 
     @Test
     void theLeftoverCallbackOfAStoppedSingletonDoesNotWait() {
         Fleet.run(1, fleet -> {
-            Member member = start(fleet, Defaults.CURRENT);
+            Member member = start(fleet, Tolerance.FULL);
             List<Context> instances = new ArrayList<>();
             String id = fleet.at(
                     member,
@@ -123,7 +123,7 @@ class OperationTimeoutTest {
     @Test
     void aTimeoutAfterAPauseNamesThePause() {
         Fleet.run(1, fleet -> {
-            String leader = fleet.group(start(fleet, Defaults.V0_6)).leader();
+            String leader = fleet.group(start(fleet, Tolerance.NO_WAITS)).leader();
             Member member = fleet.data.stream()
                     .filter(other -> !other.host().toString().equals(leader))
                     .findFirst()

@@ -15,7 +15,7 @@ import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.eventbus.resolver.GossipAddressResolver;
 import io.gossip.eventbus.resolver.ServiceAddress;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -122,9 +122,9 @@ class PausedMemberTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "V0_6"})
-    void locksMapsAndJoinsDoNotWaitForTheTimeout(Defaults defaults) {
-        run(defaults, shop -> {
+    @EnumSource(names = {"FULL", "NO_WAITS"})
+    void locksMapsAndJoinsDoNotWaitForTheTimeout(Tolerance tolerance) {
+        run(tolerance, shop -> {
             shop.simulation.await(shop.paused.call(vertx -> vertx.sharedData().getLock("lock")));
             shop.paused.pause();
             Future<?> lock = shop.sender.call(vertx -> vertx.sharedData().getLock("lock"));
@@ -141,22 +141,23 @@ class PausedMemberTest {
             assertThat(shop.shown()).matches(member -> !member.isLive() && !member.isPaused());
             Future<String> request = shop.request("m1");
             shop.simulation.sleep(ofMillis(100));
-            assertThat(request.failed()).isEqualTo(defaults == Defaults.V0_6); // otherwise it waits for the member
+            assertThat(request.failed())
+                    .isEqualTo(tolerance == Tolerance.NO_WAITS); // otherwise it waits for the member
         });
     }
 
     private static void run(Consumer<Shop> test) {
-        run(Defaults.CURRENT, test);
+        run(Tolerance.FULL, test);
     }
 
-    private static void run(Defaults defaults, Consumer<Shop> test) {
-        Simulation.run(1, simulation -> test.accept(new Shop(simulation, defaults)));
+    private static void run(Tolerance tolerance, Consumer<Shop> test) {
+        Simulation.run(1, simulation -> test.accept(new Shop(simulation, tolerance)));
     }
 
     /** Three members that serve requests, keys and a service, as the first one sees them. */
     private static final class Shop {
         final Simulation simulation;
-        final Defaults defaults;
+        final Tolerance tolerance;
         final Member sender;
         final Member paused;
         final ServiceRegistry services;
@@ -164,8 +165,8 @@ class PausedMemberTest {
         private final List<Host> hosts = new ArrayList<>();
         private final ClusterView view;
 
-        Shop(Simulation simulation, Defaults defaults) {
-            this.defaults = defaults;
+        Shop(Simulation simulation, Tolerance tolerance) {
+            this.tolerance = tolerance;
             this.simulation = simulation;
             sender = start();
             paused = start();
@@ -183,7 +184,8 @@ class PausedMemberTest {
             String name = "m" + hosts.size();
             Host host = simulation.addHost(name);
             hosts.add(host);
-            return host.start(defaults.applyTo(new GossipNodeOptions())
+            return host.start(tolerance
+                    .applyTo(new GossipNodeOptions())
                     .setNodeId(name)
                     .setExpectedMembers(3)
                     .addSeedNode(hosts.get(0).gossipAddress()));

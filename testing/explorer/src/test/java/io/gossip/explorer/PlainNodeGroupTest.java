@@ -6,7 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.ConsistentData;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -103,8 +103,8 @@ class PlainNodeGroupTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "NONE"})
-    void bootstrapsOnlyWhenTheSilentLoopbackSeedHasClosedItsPort(Defaults defaults) {
+    @EnumSource(names = {"FULL", "NONE"})
+    void bootstrapsOnlyWhenTheSilentLoopbackSeedHasClosedItsPort(Tolerance tolerance) {
         Simulation.run(1, simulation -> {
             Host host = simulation.addHost("host");
             Member stranger = host.startVertx();
@@ -115,14 +115,14 @@ class PlainNodeGroupTest {
             Node first = Node.launch(
                     simulation,
                     host,
-                    defaults.applyTo(options(0)).addSeedNode(seed).setExpectedMembers(3));
+                    tolerance.applyTo(options(0)).addSeedNode(seed).setExpectedMembers(3));
             Node.launch(
                     simulation,
                     host,
-                    defaults.applyTo(options(1)).addSeedNode(seed).setExpectedMembers(3));
+                    tolerance.applyTo(options(1)).addSeedNode(seed).setExpectedMembers(3));
 
             Future<Long> read = first.submit(data -> data.counter("c").get());
-            if (defaults == Defaults.NONE) {
+            if (tolerance == Tolerance.NONE) {
                 simulation.await(read::isComplete);
                 assertThat(read.cause()).hasMessageContaining("not bootstrapped");
             } else {
@@ -133,7 +133,7 @@ class PlainNodeGroupTest {
 
             simulation.await(stranger.call(vertx -> silent.close()));
             first.until(status -> status.trouble() == null);
-            if (defaults == Defaults.CURRENT) {
+            if (tolerance == Tolerance.FULL) {
                 assertThat(simulation.await(read)).isZero();
             }
             assertThat(first.increment()).isOne();

@@ -3,8 +3,8 @@ package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.run.Runner;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.internal.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs {@link PowerCuts}. {@code gossip.cuts} is the number of cuts, and {@code gossip.randomSeed} the seed of the first cluster. A
- * single cluster that fails prints its timeline. With an even seed, members have {@link Defaults#NONE}, so that every stop changes the voters.
+ * single cluster that fails prints its timeline. With an even seed, members have {@link Tolerance#NONE}, so that every stop changes the voters.
  */
 @Tag("slow")
 class PowerCutTest {
@@ -31,7 +31,7 @@ class PowerCutTest {
             long seed = FIRST_SEED + done / CUTS_PER_CLUSTER;
             try {
                 Simulation.run(
-                        seed, simulation -> run(simulation, seed % 2 == 0 ? Defaults.NONE : Defaults.CURRENT, counts));
+                        seed, simulation -> run(simulation, seed % 2 == 0 ? Tolerance.NONE : Tolerance.FULL, counts));
             } catch (AssertionError | RuntimeException failure) {
                 failures.add(seed);
                 System.out.println(
@@ -47,9 +47,9 @@ class PowerCutTest {
         }
     }
 
-    private static void run(Simulation simulation, Defaults defaults, Map<String, Integer> counts) {
+    private static void run(Simulation simulation, Tolerance tolerance, Map<String, Integer> counts) {
         try {
-            new PowerCuts(simulation, defaults, counts).run(CUTS_PER_CLUSTER);
+            new PowerCuts(simulation, tolerance, counts).run(CUTS_PER_CLUSTER);
             assertThat(simulation.timeline().entries())
                     .filteredOn(Runner::isBug)
                     .isEmpty();

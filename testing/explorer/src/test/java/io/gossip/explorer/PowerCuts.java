@@ -6,8 +6,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.internal.message.VoterId;
-import io.gossip.explorer.run.Defaults;
 import io.gossip.explorer.run.RaftProbe;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -98,15 +98,15 @@ final class PowerCuts {
     private final Simulation simulation;
     private final SplittableRandom random;
     private final Map<String, Integer> counts;
-    private final Defaults defaults;
+    private final Tolerance tolerance;
     private final Ledger ledger;
     private final int size;
     private final List<Server> servers = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     private int moves;
 
-    PowerCuts(Simulation simulation, Defaults defaults, Map<String, Integer> counts) {
-        this.defaults = defaults;
+    PowerCuts(Simulation simulation, Tolerance tolerance, Map<String, Integer> counts) {
+        this.tolerance = tolerance;
         this.simulation = simulation;
         this.random = simulation.random("power cuts");
         this.counts = counts;
@@ -115,7 +115,8 @@ final class PowerCuts {
     }
 
     private Member launch(String name, Host host) {
-        return host.start(defaults.applyTo(new GossipNodeOptions())
+        return host.start(tolerance
+                .applyTo(new GossipNodeOptions())
                 .setNodeId(name)
                 .addSeedNode("members.test:7280")
                 .setExpectedMembers(size)

@@ -6,7 +6,7 @@ import static io.gossip.explorer.Shop.Kind.EVENTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.common.internal.status.Health;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
@@ -33,7 +33,7 @@ class SessionSafetyTest {
 
     @Test
     void aLoginAtAPausedMemberEndsWithItsSibling() {
-        run(Defaults.CURRENT, shop -> {
+        run(Tolerance.FULL, shop -> {
             for (int i = 0; i < 16; i++) {
                 String old = guest(shop);
                 Session first = logIn(shop.load(0, old), "ada");
@@ -58,9 +58,9 @@ class SessionSafetyTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "V0_6"})
-    void aChainOfNewIdsLastsUnlessItsFirstIdIsLoggedOut(Defaults defaults) {
-        run(defaults, shop -> {
+    @EnumSource(names = {"FULL", "NO_WAITS"})
+    void aChainOfNewIdsLastsUnlessItsFirstIdIsLoggedOut(Tolerance tolerance) {
+        run(tolerance, shop -> {
             for (int i = 0; i < 12; i++) {
                 boolean logsOut = i < 6;
                 String old = shop.logIn(HOUR);
@@ -87,9 +87,9 @@ class SessionSafetyTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "V0_6"})
-    void aFullMapKeepsNoEarlierIdentity(Defaults defaults) {
-        run(defaults, shop -> {
+    @EnumSource(names = {"FULL", "NO_WAITS"})
+    void aFullMapKeepsNoEarlierIdentity(Tolerance tolerance) {
+        run(tolerance, shop -> {
             Session ada = logIn(shop.load(0, guest(shop)), "ada").put("otpPending", true);
             shop.store(0, ada);
             Session bob = logIn(shop.load(1, ada.id()), "bob").put("otpPending", null);
@@ -118,7 +118,7 @@ class SessionSafetyTest {
 
     @Test
     void aLaterFlushStoresNoPartOfARefusedWrite() {
-        run(Defaults.V0_6, shop -> {
+        run(Tolerance.NO_WAITS, shop -> {
             String id = guest(shop);
             Session order = shop.load(1, id).put("basket", 2).put("items", 1);
             Session withUser = setUser(shop.load(1, id), "ada").put("basket", 3);
@@ -136,7 +136,7 @@ class SessionSafetyTest {
 
     @Test
     void aSlowLoginFailsAfterTheTombstoneOfALogoutWasEvicted() {
-        run(Defaults.CURRENT, shop -> {
+        run(Tolerance.FULL, shop -> {
             List<Session> slow = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 String old = guest(shop);
@@ -160,9 +160,9 @@ class SessionSafetyTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CURRENT", "V0_6"})
-    void aNewIdSurvivesTheEvictionOfItsOldIdsTombstone(Defaults defaults) {
-        run(defaults, shop -> {
+    @EnumSource(names = {"FULL", "NO_WAITS"})
+    void aNewIdSurvivesTheEvictionOfItsOldIdsTombstone(Tolerance tolerance) {
+        run(tolerance, shop -> {
             for (int i = 0; i < 40; i++) {
                 // Only a few tombstones of such long ids fit, so that a new one is often evicted at once.
                 Session session = shop.at(0, store -> Future.succeededFuture(store.createSession(HOUR, 20_000)));
@@ -178,7 +178,7 @@ class SessionSafetyTest {
 
     @Test
     void notesEndWithTheirSessions() {
-        run(Defaults.CURRENT, shop -> {
+        run(Tolerance.FULL, shop -> {
             for (String end : List.of("logout", "new id", "clear")) {
                 String old = guest(shop);
                 Session first = logIn(shop.load(0, old), "ada");
@@ -204,8 +204,8 @@ class SessionSafetyTest {
         });
     }
 
-    private static void run(Defaults defaults, Consumer<Shop> body) {
-        Shop.run(EVENTUAL, options -> defaults.applyTo(options).setMaxMapBytes(1L << 20), body);
+    private static void run(Tolerance tolerance, Consumer<Shop> body) {
+        Shop.run(EVENTUAL, options -> tolerance.applyTo(options).setMaxMapBytes(1L << 20), body);
     }
 
     private static boolean exists(Shop shop, String id) {

@@ -289,7 +289,7 @@ class SessionScenarioTest {
     void operationsFailInsteadOfWaitingForALongCatchUp() {
         Outcome outcome = passes(
                 cluster(2, Seeds.ALL)
-                        .with(Trait.DEFAULTS_NONE)
+                        .with(Trait.NO_TOLERANCE)
                         .sleep(5_000)
                         .throttle(2, 150_000, 50_000)
                         .pause(2, 2_000)

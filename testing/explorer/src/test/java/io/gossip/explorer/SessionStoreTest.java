@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.cluster.GossipSessionStore;
 import io.gossip.cluster.MapFullException;
 import io.gossip.explorer.Shop.Kind;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -81,7 +81,7 @@ class SessionStoreTest {
     @ParameterizedTest
     @EnumSource
     void ofParallelChangesOfOneAttributeExactlyOneSucceeds(Kind kind) {
-        Shop.run(kind, Defaults.NONE::applyTo, shop -> {
+        Shop.run(kind, Tolerance.NONE::applyTo, shop -> {
             String id = shop.logIn(HOUR);
             for (int page = 0; page < 100; page++) {
                 Session one = shop.load(0, id).put("user", "one " + page);
@@ -288,7 +288,7 @@ class SessionStoreTest {
             String id = shop.logIn(HOUR);
             Session generic = shop.withGenericStore(1, store -> store.get(id));
             shop.at(0, store -> store.delete(id));
-            shop.fleet.at( // leaves what the generic store of a member of 0.9.0 writes
+            shop.fleet.at( // revives the session, past the rules of the stores
                     shop.member(1),
                     vertx -> vertx.sharedData()
                             .getAsyncMap(shop.map)
@@ -342,7 +342,7 @@ class SessionStoreTest {
 
     @Test
     void aWriteThatNoOtherMemberHasFails() {
-        Shop.run(EVENTUAL, options -> Defaults.NONE.applyTo(options).setPhiThreshold(1_000), shop -> {
+        Shop.run(EVENTUAL, options -> Tolerance.NONE.applyTo(options).setPhiThreshold(1_000), shop -> {
             Session session = shop.load(0, shop.logIn(HOUR)).put("language", "en");
             shop.member(1).pause();
             shop.member(2).pause();

@@ -6,7 +6,7 @@ import static io.gossip.explorer.Shop.Kind.EVENTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.explorer.Shop.Kind;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Session;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SessionWritesTest {
     @Test
     void ofWritesInOneMillisecondOneWinsAllAttributes() {
-        Shop.run(EVENTUAL, Defaults.NONE::applyTo, shop -> {
+        Shop.run(EVENTUAL, Tolerance.NONE::applyTo, shop -> {
             for (int page = 0; page < 12; page++) {
                 String id = shop.logIn(HOUR);
                 Session one = shop.load(0, id).put("a", 1).put("b", 2);
@@ -44,7 +44,7 @@ class SessionWritesTest {
     @ParameterizedTest
     @EnumSource
     void aCopyThatLivesOnContinuesFromTheWinnerOfAConflict(Kind kind) {
-        Shop.run(kind, Defaults.NONE::applyTo, shop -> {
+        Shop.run(kind, Tolerance.NONE::applyTo, shop -> {
             String id = shop.logIn(HOUR);
             Session socket = shop.load(1, id).put("count", 1).put("user", "bob").put("theme", "dark");
             shop.store(0, shop.load(0, id).put("count", 5).put("user", null));

@@ -6,7 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.KeyedBus;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
@@ -39,7 +39,7 @@ class SilentMemberTest {
     @ParameterizedTest
     @CsvSource({"outage, 8, true", "outage, 55, true", "outage, 55, false", "own outage, 30, true", "pause, 30, true"})
     void publicationsWaitForASilentMember(String kind, int seconds, boolean isConnected) {
-        run(Defaults.CURRENT, trio -> {
+        run(Tolerance.FULL, trio -> {
             List<Integer> received = trio.subscribe(trio.consumer);
             trio.stream(isConnected ? 1 : 0, 4);
             Fault fault = kind.equals("pause")
@@ -88,7 +88,7 @@ class SilentMemberTest {
 
     @Test
     void withoutTheSettingADeadMemberHasNoConsumers() {
-        run(Defaults.V0_6, trio -> {
+        run(Tolerance.NO_WAITS, trio -> {
             trio.respond(trio.consumer);
             trio.cutOff(trio.consumer);
             trio.simulation.sleep(ofSeconds(5));
@@ -99,7 +99,7 @@ class SilentMemberTest {
 
     @Test
     void aRequestForALostMachineFailsAtNodeLeft() {
-        run(Defaults.CURRENT, trio -> {
+        run(Tolerance.FULL, trio -> {
             trio.respond(trio.consumer);
             trio.consumer.host().powerOff();
             trio.simulation.sleep(ofSeconds(5));
@@ -117,7 +117,7 @@ class SilentMemberTest {
 
     @Test
     void aSuccessorAtTheSameAddressGetsNoMessageOfItsPredecessor() {
-        run(Defaults.CURRENT, trio -> {
+        run(Tolerance.FULL, trio -> {
             trio.subscribe(trio.consumer);
             trio.consumer.host().powerOff();
             trio.stream(9, 4);
@@ -134,7 +134,7 @@ class SilentMemberTest {
 
     @Test
     void aConsumerThatEndedDuringAnOutageDoesNotReturn() {
-        run(Defaults.CURRENT, trio -> {
+        run(Tolerance.FULL, trio -> {
             var consumer = trio.fleet.at(trio.consumer, vertx -> {
                 var registered = vertx.eventBus().consumer("work", job -> job.reply(""));
                 return registered.completion().map(registered);
@@ -149,7 +149,7 @@ class SilentMemberTest {
 
     @Test
     void theExcessIsRejectedAndEveryAcceptedMessageArrives() {
-        run(Defaults.CURRENT, trio -> {
+        run(Tolerance.FULL, trio -> {
             List<Integer> received = trio.subscribe(trio.consumer);
             trio.stream(1, 4);
             Fault outage = trio.cutOff(trio.consumer);
@@ -225,9 +225,9 @@ class SilentMemberTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V0_6, link", "V0_6, port", "V0_6, application", "CURRENT, link"})
-    void requestsAvoidAStalledMemberUntilItHasRecovered(Defaults defaults, String kind) {
-        run(defaults, trio -> {
+    @CsvSource({"NO_WAITS, link", "NO_WAITS, port", "NO_WAITS, application", "FULL, link"})
+    void requestsAvoidAStalledMemberUntilItHasRecovered(Tolerance tolerance, String kind) {
+        run(tolerance, trio -> {
             trio.respond(trio.consumer);
             trio.respond(trio.third);
             Fault fault = switch (kind) {
@@ -250,16 +250,16 @@ class SilentMemberTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CURRENT, 7", "CURRENT, 30", "V0_6, 7"})
-    void aWriteOfAnIsolatedMemberWaitsOnlyWithAnOperationTimeout(Defaults defaults, int seconds) {
-        run(defaults, trio -> {
+    @CsvSource({"FULL, 7", "FULL, 30", "NO_WAITS, 7"})
+    void aWriteOfAnIsolatedMemberWaitsOnlyWithAnOperationTimeout(Tolerance tolerance, int seconds) {
+        run(tolerance, trio -> {
             trio.fleet.size(trio.sender, Fleet.SESSIONS); // with leases, the write begins at once
             trio.simulation.sleep(ofMillis(10));
             trio.cutOff(trio.sender).endAfter(ofSeconds(seconds));
             Future<Void> write = trio.sender.call(SilentMemberTest::put);
             trio.simulation.sleep(ofSeconds(6));
 
-            if (defaults == Defaults.V0_6) {
+            if (tolerance == Tolerance.NO_WAITS) {
                 assertThat(write.cause()).isInstanceOf(TimeoutException.class);
             } else {
                 assertThat(write.isComplete()).isFalse();
@@ -272,7 +272,7 @@ class SilentMemberTest {
 
     @Test
     void aKeyedConsumerUnregistersBesideASenderWithASlowLink() {
-        run(Defaults.CURRENT, trio -> {
+        run(Tolerance.FULL, trio -> {
             var consumer = trio.fleet.at(trio.consumer, vertx -> {
                 var registered = KeyedBus.create(vertx, "keyed").consumer(job -> job.reply(""));
                 return registered.completion().map(registered);
@@ -333,16 +333,17 @@ class SilentMemberTest {
 
     private static void assertNoSlower(ToLongFunction<BusTrio> nanos) {
         AtomicLong before = new AtomicLong();
-        run(Defaults.V0_6, trio -> before.set(nanos.applyAsLong(trio)));
+        run(Tolerance.NO_WAITS, trio -> before.set(nanos.applyAsLong(trio)));
         run(
-                Defaults.CURRENT,
+                Tolerance.FULL,
                 trio -> assertThat(nanos.applyAsLong(trio))
                         .isLessThan(before.get() + ofMillis(200).toNanos()));
     }
 
-    private static void run(Defaults defaults, Consumer<BusTrio> body) {
+    private static void run(Tolerance tolerance, Consumer<BusTrio> body) {
         Fleet.run(1, fleet -> {
-            defaults.applyTo(fleet.options)
+            tolerance
+                    .applyTo(fleet.options)
                     .setExpectedMembers(null)
                     .setBusPort(7282)
                     .setMaxBusQueueBytes(LIMIT);

@@ -82,7 +82,7 @@ class StaleLivenessTest {
     void aYoungMemberSendsNoRequestsToTheWorkersThatWereLostDuringItsPause(boolean hasDefaults) {
         Scenario cluster = Scenario.of(2, 5, Seeds.FIRST);
         passes(
-                (hasDefaults ? cluster : cluster.with(Trait.DEFAULTS_NONE))
+                (hasDefaults ? cluster : cluster.with(Trait.NO_TOLERANCE))
                         .startAll()
                         .start(901)
                         .start(902)

@@ -32,7 +32,7 @@ class VoterLossScenarioTest {
         passes(
                 Scenario.of(1, 3, Seeds.PLAIN_NODE)
                         .with(Trait.NO_LIFE_LINE)
-                        .with(Trait.DEFAULTS_0_6)
+                        .with(Trait.NO_WAITS)
                         .with(Trait.AVAILABLE_RECOVERY)
                         .startAll()
                         .sleep(6_000)

@@ -24,7 +24,7 @@ final class MemberSettings {
     /** @param start counts the starts of all members, from 1 */
     static GossipNodeOptions apply(Scenario scenario, int member, long start, GossipNodeOptions shared) {
         GossipNodeOptions options = new GossipNodeOptions(shared).setLiteMember(Scenario.isWorker(member));
-        defaults(scenario, start).applyTo(options);
+        tolerance(scenario, start).applyTo(options);
         for (Trait trait : scenario.traits()) {
             options = switch (trait) {
                 case ORDINARY, LATE_SPARES, FULL_WORKLOAD, VERTICLES, NO_MANAGER -> options;
@@ -40,7 +40,7 @@ final class MemberSettings {
                 case SMALL_LIMITS ->
                     options.setMaxMapBytes(smallLimit(member)).setMaxConsistentBytes(smallLimit(member));
                 case DISKS -> member == 0 ? options : options.setConsistentDataDir("/data");
-                case DEFAULTS_NONE, DEFAULTS_0_6, MIXED_DEFAULTS -> options; // applied above
+                case NO_TOLERANCE, NO_WAITS, MIXED_TOLERANCE -> options; // applied above
                 case SHORT_TOMBSTONES -> options.setTombstoneGraceMillis(SHORT_TOMBSTONE_MILLIS);
                 case OLD -> options.setMaxMembers(Past.MAX_MEMBERS);
                 case AVAILABLE_RECOVERY -> options.setQuorumRecovery(QuorumRecovery.AVAILABLE);
@@ -49,15 +49,15 @@ final class MemberSettings {
         return options;
     }
 
-    private static Defaults defaults(Scenario scenario, long start) {
+    private static Tolerance tolerance(Scenario scenario, long start) {
         boolean isUpdated = start % 2 == 1;
-        if (isUpdated && scenario.has(Trait.MIXED_DEFAULTS)) {
-            return Defaults.CURRENT;
+        if (isUpdated && scenario.has(Trait.MIXED_TOLERANCE)) {
+            return Tolerance.FULL;
         }
-        if (scenario.has(Trait.DEFAULTS_0_6) && (isUpdated || !scenario.has(Trait.DEFAULTS_NONE))) {
-            return Defaults.V0_6;
+        if (scenario.has(Trait.NO_WAITS) && (isUpdated || !scenario.has(Trait.NO_TOLERANCE))) {
+            return Tolerance.NO_WAITS;
         }
-        return scenario.has(Trait.DEFAULTS_NONE) ? Defaults.NONE : Defaults.CURRENT;
+        return scenario.has(Trait.NO_TOLERANCE) ? Tolerance.NONE : Tolerance.FULL;
     }
 
     /** {@return a member's limit for each kind of map, with {@link Trait#SMALL_LIMITS}}  */

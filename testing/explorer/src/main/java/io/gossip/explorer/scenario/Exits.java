@@ -15,7 +15,7 @@ final class Exits {
     static Scenario addTo(Scenario scenario) {
         SplittableRandom random =
                 new SplittableRandom(scenario.randomSeed()).split().split();
-        if (scenario.has(Trait.DEFAULTS_NONE) || scenario.has(Trait.MIXED_DEFAULTS) || random.nextBoolean()) {
+        if (scenario.has(Trait.NO_TOLERANCE) || scenario.has(Trait.MIXED_TOLERANCE) || random.nextBoolean()) {
             return scenario;
         }
         List<Step> steps = new ArrayList<>();

@@ -15,8 +15,8 @@ final class Hiccups {
     static Scenario addTo(Scenario scenario) {
         SplittableRandom random =
                 new SplittableRandom(-scenario.randomSeed()).split().split();
-        boolean isPatient = scenario.has(Trait.MIXED_DEFAULTS)
-                || !(scenario.has(Trait.DEFAULTS_NONE) || scenario.has(Trait.DEFAULTS_0_6));
+        boolean isPatient = scenario.has(Trait.MIXED_TOLERANCE)
+                || !(scenario.has(Trait.NO_TOLERANCE) || scenario.has(Trait.NO_WAITS));
         List<Step> steps = new ArrayList<>(scenario.steps());
         if (random.nextInt(isPatient ? 2 : 5) == 0) {
             if (scenario.has(Trait.ORDINARY)) {

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScenario {
     /** The seeds of {@code fixed-seeds.txt} that were chosen with other settings than their remainder selects. */
     private static final Map<Long, List<Trait>> PINNED_DEFAULTS = Map.of(
-            1058L, List.of(Trait.DEFAULTS_NONE, Trait.DEFAULTS_0_6),
-            2328L, List.of(Trait.DEFAULTS_0_6),
-            2603L, List.of(Trait.DEFAULTS_NONE),
-            3562L, List.of(Trait.DEFAULTS_0_6),
-            6209L, List.of(Trait.DEFAULTS_NONE, Trait.DEFAULTS_0_6),
-            11068L, List.of(Trait.DEFAULTS_NONE, Trait.DEFAULTS_0_6));
+            1058L, List.of(Trait.NO_TOLERANCE, Trait.NO_WAITS),
+            2328L, List.of(Trait.NO_WAITS),
+            2603L, List.of(Trait.NO_TOLERANCE),
+            3562L, List.of(Trait.NO_WAITS),
+            6209L, List.of(Trait.NO_TOLERANCE, Trait.NO_WAITS),
+            11068L, List.of(Trait.NO_TOLERANCE, Trait.NO_WAITS));
 
     final SplittableRandom random;
     final TreeSet<Integer> running = new TreeSet<>();
@@ -83,7 +83,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
         if (Math.floorMod(scenario.randomSeed(), 40) >= 30) {
             scenario = scenario.with(Trait.OLD);
         }
-        for (Trait trait : defaults(scenario.randomSeed())) {
+        for (Trait trait : tolerance(scenario.randomSeed())) {
             scenario = scenario.with(trait);
         }
         if (!oneIn(3)) {
@@ -95,14 +95,14 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
         }
     }
 
-    private static List<Trait> defaults(long randomSeed) {
+    private static List<Trait> tolerance(long randomSeed) {
         return PINNED_DEFAULTS.getOrDefault(
                 randomSeed,
                 switch (Math.floorMod(randomSeed, 14)) { // a period that meets all the other kinds of seed
-                    case 5 -> List.of(Trait.DEFAULTS_0_6);
-                    case 7, 8 -> List.of(Trait.DEFAULTS_NONE, Trait.MIXED_DEFAULTS);
-                    case 9, 10 -> List.of(Trait.DEFAULTS_0_6, Trait.MIXED_DEFAULTS);
-                    case 11, 12 -> List.of(Trait.DEFAULTS_NONE);
+                    case 5 -> List.of(Trait.NO_WAITS);
+                    case 7, 8 -> List.of(Trait.NO_TOLERANCE, Trait.MIXED_TOLERANCE);
+                    case 9, 10 -> List.of(Trait.NO_WAITS, Trait.MIXED_TOLERANCE);
+                    case 11, 12 -> List.of(Trait.NO_TOLERANCE);
                     default -> List.of();
                 });
     }

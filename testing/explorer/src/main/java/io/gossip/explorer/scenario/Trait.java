@@ -37,12 +37,12 @@ public enum Trait {
     DISKS,
     /** The initial members run before the first step, with large indexes, terms and versions, and full tables of former members and writers. */
     OLD,
-    /** Members have the settings of a member of 0.9.0 without {@code defaults}. */
-    DEFAULTS_NONE,
-    /** Members have the settings of a member of 0.9.0 with {@code defaults=0.6}. With {@link #DEFAULTS_NONE}, every second process has them. */
-    DEFAULTS_0_6,
+    /** Members bridge no hiccup: nothing waits, a pause counts as a death, and a voter that stops does not keep its vote. */
+    NO_TOLERANCE,
+    /** Neither operations nor messages wait during a hiccup. With {@link #NO_TOLERANCE}, every second process has these settings. */
+    NO_WAITS,
     /** With one of those two: every second process that starts has the default settings, as during a rolling update or its rollback. */
-    MIXED_DEFAULTS,
+    MIXED_TOLERANCE,
     /** {@code tombstone-grace-period} is so short that many faults outlast it, and make members fetch each other's keys again. */
     SHORT_TOMBSTONES,
     /** {@code quorum-recovery=available}, which may lose data. */

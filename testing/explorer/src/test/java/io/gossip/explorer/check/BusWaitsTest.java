@@ -8,7 +8,7 @@ import io.gossip.explorer.history.Disturbance;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Subscription;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import java.util.List;
@@ -23,7 +23,7 @@ class BusWaitsTest extends ForgedHistory {
     private final Subscription consumer = new Subscription(one, "news");
 
     BusWaitsTest() {
-        Defaults.NONE.applyTo(one.options); // so that its replies do not wait
+        Tolerance.NONE.applyTo(one.options); // so that its replies do not wait
         consumer.registered = 0;
         history.subscriptions.add(consumer);
         history.ended = 1_000_000;

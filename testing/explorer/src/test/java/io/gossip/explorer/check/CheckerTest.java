@@ -20,7 +20,7 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Probe;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import io.gossip.transport.QuorumRecovery;
@@ -589,7 +589,7 @@ class CheckerTest extends ForgedHistory {
 
     @Test
     void anOperationEndsInTimeUnlessItsOwnMemberIsFrozen() {
-        Defaults.NONE.applyTo(one.options);
+        Tolerance.NONE.applyTo(one.options);
         Operation read = succeed(one, 50, SESSION_GET, null, null);
         assertPasses(Checker.LATENCY);
 
@@ -607,7 +607,7 @@ class CheckerTest extends ForgedHistory {
         Operation read = succeed(one, 10, MAP_GET, null, null);
         read.returned = 60_000;
         history.ended = 200_000;
-        Defaults.V0_6.applyTo(one.options);
+        Tolerance.NO_WAITS.applyTo(one.options);
         assertFails(Checker.LATENCY);
 
         one.groups.clear();
@@ -897,7 +897,7 @@ class CheckerTest extends ForgedHistory {
 
     @Test
     void withKeepVoteAGroupShrinksOnlyAfterADirectoryWasLost() {
-        history.lives.forEach(life -> Defaults.NONE.applyTo(life.options));
+        history.lives.forEach(life -> Tolerance.NONE.applyTo(life.options));
         history.hasDisks = true;
         first.voters.put(50_000.0, voters(one, two));
         assertThat(Checker.QUORUM.check(history, new Exemptions(history)).violations())

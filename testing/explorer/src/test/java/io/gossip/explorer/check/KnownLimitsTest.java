@@ -17,7 +17,7 @@ import io.gossip.explorer.history.Life.Ending;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.invariant.LifeCycleInvariants;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import java.util.List;
@@ -152,7 +152,7 @@ class KnownLimitsTest extends ForgedHistory {
     @Test
     void aSuspendProlongsTheWaitForABootstrapByItsOwnLength() {
         Life waiting = start(4, 0);
-        Defaults.V0_6.applyTo(waiting.options);
+        Tolerance.NO_WAITS.applyTo(waiting.options);
         disturb(Action.SUSPEND, 4, 0, 10, 30);
         Operation write = fail(waiting, 1, MAP_PUT, "value");
         write.returned = waiting.ready + 120_000 + 30_000 + 15_000;
@@ -222,8 +222,8 @@ class KnownLimitsTest extends ForgedHistory {
 
     @Test
     void anElectionOutlastsALockRequestOnlyAfterTwoFalseAlarmsAndWithTheSetting() {
-        Defaults.NONE.applyTo(one.options);
-        Defaults.NONE.applyTo(three.options);
+        Tolerance.NONE.applyTo(one.options);
+        Tolerance.NONE.applyTo(three.options);
         end(one, 50, Ending.CRASHED);
         fail(two, 50, Operation.Kind.LOCK, null);
         disturb(Action.PAUSE, 1, 0, 20, 3);
@@ -231,7 +231,7 @@ class KnownLimitsTest extends ForgedHistory {
         assertFails(Checker.AVAILABILITY);
         disturb(Action.PAUSE, 1, 0, 30, 3);
         assertExcused(Checker.AVAILABILITY, Reason.ADAPTED_ELECTION);
-        Defaults.V0_6.applyTo(two.options);
+        Tolerance.NO_WAITS.applyTo(two.options);
         assertFails(Checker.AVAILABILITY);
     }
 }

@@ -6,7 +6,7 @@ import io.gossip.explorer.check.Exemptions.Reason;
 import io.gossip.explorer.history.Hold;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Operation;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.transport.GossipNodeOptions;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class OutageRulesTest extends ForgedHistory {
     @Test
     void aRefusalNeedsTheSetting() {
         refusedCleanUp();
-        Defaults.V0_6.applyTo(one.options);
+        Tolerance.NO_WAITS.applyTo(one.options);
         assertFails(Checker.CLEAN_UP);
     }
 
@@ -101,7 +101,7 @@ class OutageRulesTest extends ForgedHistory {
 
     @Test
     void aFollowerDelaysAnElectionOnlyAfterTwoLongPausesOfItsOwnAndWithTheSetting() {
-        Defaults.NONE.applyTo(two.options);
+        Tolerance.NONE.applyTo(two.options);
         end(one, 50, Life.Ending.CRASHED);
         fail(three, 50, Operation.Kind.LOCK, null);
         disturb(Action.PAUSE, 2, 0, 20, 1);

@@ -18,7 +18,7 @@ import io.gossip.explorer.history.Probe;
 import io.gossip.explorer.history.Subscription;
 import io.gossip.explorer.history.Visit;
 import io.gossip.explorer.history.Visit.Purpose;
-import io.gossip.explorer.run.Defaults;
+import io.gossip.explorer.run.Tolerance;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.explorer.scenario.Step;
 import io.gossip.transport.GossipNodeOptions;
@@ -145,7 +145,7 @@ class WorkloadRulesTest {
         Operation write = write(100, 160);
         assertBreaks(
                 Checker.LATENCY,
-                hasSetting ? () -> write.returned = 176_000 : () -> Defaults.V0_6.applyTo(one.options));
+                hasSetting ? () -> write.returned = 176_000 : () -> Tolerance.NO_WAITS.applyTo(one.options));
     }
 
     @Test
@@ -172,14 +172,14 @@ class WorkloadRulesTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyAParallelChangeAtALenientMemberReplacesAConfirmedOne(boolean staysLenient) {
-        Defaults.NONE.applyTo(one.options);
+        Tolerance.NONE.applyTo(one.options);
         visit(Purpose.LOG_IN, one, 51);
         Visit first = visit(Purpose.APPEND, one, 52, "v51");
         first.confirmed = visit(Purpose.APPEND, two, 53, "v51").flushing;
         Visit read = visit(Purpose.READ, one, 54, "v51", "v53");
         assertBreaks(
                 Checker.PARALLEL_CHANGES,
-                staysLenient ? () -> read.found = Set.of("v53") : () -> Defaults.V0_6.applyTo(two.options));
+                staysLenient ? () -> read.found = Set.of("v53") : () -> Tolerance.NO_WAITS.applyTo(two.options));
     }
 
     private void tellTwoAboutOne(int seconds, boolean isAdded) {
@@ -231,7 +231,7 @@ class WorkloadRulesTest {
         consumer.registered = 0;
         history.subscriptions.add(consumer);
         history.messages.add(new BusMessage(BusMessage.Mode.PUBLISH, two, "news", 110_000));
-        Defaults.NONE.applyTo(two.options);
+        Tolerance.NONE.applyTo(two.options);
         assertBreaks(Checker.PAUSED_DELIVERY, () -> two.options = new GossipNodeOptions());
     }
 

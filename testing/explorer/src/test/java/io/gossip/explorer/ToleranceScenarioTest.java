@@ -13,13 +13,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
-class DefaultsScenarioTest {
+class ToleranceScenarioTest {
     static List<Scenario> clusters() {
         Scenario cluster = Scenario.of(1, 3, Seeds.ALL).with(Trait.FULL_WORKLOAD);
         return List.of(
                 cluster,
-                cluster.with(Trait.DEFAULTS_0_6),
-                cluster.with(Trait.DEFAULTS_NONE).with(Trait.MIXED_DEFAULTS));
+                cluster.with(Trait.NO_WAITS),
+                cluster.with(Trait.NO_TOLERANCE).with(Trait.MIXED_TOLERANCE));
     }
 
     @ParameterizedTest
