@@ -54,17 +54,18 @@ class ReleasedDirectoriesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.5.0", "0.9.0"})
+    @ValueSource(strings = {"0.5.0", "0.9.0", "0.10.0"})
     void resumesFromTheDirectory(String release) throws IOException {
         for (String name : List.of("lock", "member.log", "raft.log")) {
             copy(release, name);
         }
 
         assertWhole(join(), 141);
+        assertThat(directory).isDirectoryNotContaining("glob:**damaged*");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.5.0", "0.9.0"})
+    @ValueSource(strings = {"0.5.0", "0.9.0", "0.10.0"})
     void restoresTheBackup(String release) throws IOException {
         ConsistentData data = join();
         result(data.map("orders").put("replaced", "by the backup"));

@@ -14,6 +14,7 @@ import io.gossip.transport.internal.environment.SystemDisk;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberRecord;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.logging.Handler;
@@ -360,6 +362,32 @@ class FileMemberStoreTest {
                         List.of(new MemberMemory.Peer("b", GossipAddress.parse("127.0.0.1:2"), Instant.EPOCH))));
         store.close();
         assertThat(text(log())).isEqualTo(written);
+    }
+
+    /** The file is what {@code gossip node --data-dir} of 0.10.0 left when it was killed. Never change it. */
+    @Test
+    void readsTheLogOfAReleasedProgram() throws IOException {
+        Files.createDirectory(directory());
+        try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("/released/0.10.0/member.log"))) {
+            Files.copy(in, log());
+        }
+        String service = "{\"type\":\"api_gateway\",\"sharded\":false,\"shard\":0,\"host\":\"127.0.0.1:10000\"}";
+
+        assertThat(store().open())
+                .isEqualTo(new MemberMemory(
+                        Optional.of(new MemberMemory.Owner("shop", "shop-0")),
+                        Optional.of(new MemberMemory.Generation(1_799_543_785_110L)),
+                        List.of(
+                                new MemberMemory.Key("zone", "a", Optional.empty()),
+                                new MemberMemory.Key("service", service, Optional.empty()),
+                                new MemberMemory.Key("text", "drei \u00fc\u20ac", Optional.empty()),
+                                new MemberMemory.Key(
+                                        "expires", "later", Optional.of(Instant.parse("2027-01-10T01:16:34.497Z")))),
+                        Map.of("zone", "a", "service", service, "gossip:service-host", "127.0.0.1:10000"),
+                        List.of(new MemberMemory.Peer(
+                                "shop-1",
+                                GossipAddress.parse("127.0.0.1:10001"),
+                                Instant.parse("2027-01-10T01:16:27.139Z")))));
     }
 
     @Test
