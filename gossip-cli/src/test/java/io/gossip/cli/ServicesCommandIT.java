@@ -128,7 +128,7 @@ final class ServicesCommandIT {
         CommandResult drain = CommandResult.of("drain", "--timeout=60s", url);
         assertThat(drain.status()).isOne();
         assertThat(drain.out()).contains("stock on the event bus", "may still get its messages");
-        assertThat(drain.err()).contains("not confirmed by old", "Members of 0.9.0 ignore");
+        assertThat(drain.err()).contains("not confirmed by old", "without --add-opens ignores");
     }
 
     @Test

@@ -125,8 +125,7 @@ class ServiceClientIT {
         HttpClientOptions options = trusting().setProtocolVersion(version).setSsl(tls);
         HttpClient client = client("orders", named ? options.setDefaultHost(NAME) : options);
         WebClient web = WebClient.wrap(client);
-        String expected =
-                version + " " + (!named && !tls ? "orders" : (named ? NAME : LOOPBACK) + ":" + port);
+        String expected = version + " " + (!named && !tls ? "orders" : (named ? NAME : LOOPBACK) + ":" + port);
 
         assertThat(get(client, request("/"))).isEqualTo(expected);
         assertThat(get(client, request("/moved").setFollowRedirects(true))).isEqualTo(expected);
@@ -307,7 +306,8 @@ class ServiceClientIT {
             int healthy = serve(false);
             offer(healthy, new OfferOptions());
             offer(silent.getLocalPort(), new OfferOptions());
-            HttpClient client = client("orders",
+            HttpClient client = client(
+                    "orders",
                     new HttpClientOptions()
                             .setProtocolVersion(HttpVersion.HTTP_2)
                             .setHttp2ClearTextUpgrade(false));
@@ -438,8 +438,8 @@ class ServiceClientIT {
 
     @Test
     void isClosedWithItsVerticle() {
-        String deployment = Waiting.result(vertx.deployVerticle(
-                context -> Future.succeededFuture(client("orders", new HttpClientOptions()))));
+        String deployment = Waiting.result(
+                vertx.deployVerticle(context -> Future.succeededFuture(client("orders", new HttpClientOptions()))));
         Future<HttpClientRequest> waiting = clients.get(0).request(request("/").setTimeout(Long.MAX_VALUE));
 
         Waiting.result(vertx.undeploy(deployment));

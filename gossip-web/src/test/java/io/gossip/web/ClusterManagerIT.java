@@ -220,7 +220,7 @@ class ClusterManagerIT {
                 .allSatisfy(text -> assertThat(text).doesNotContain(SECRETS));
     }
 
-    /** Puts a session into a gossip key, as a member of 0.9.0 does while a peer port is blocked. */
+    /** Puts a session into a gossip key, where a dead member of 0.9.0 may still have one. */
     private static void publish(GossipServer server, String value) {
         WebFixture.await(server.node().withState(access -> access.setReserved(MAP_KEY, Optional.of(value))));
     }

@@ -95,7 +95,10 @@ public final class ReservedKeys {
     /** The states of a member's unlisted offers. */
     public static final String OFFER_STATES = PREFIX + "offer/states";
 
-    /** The prefix of the map entries, including web sessions, that a member of 0.9.0 publishes while a peer port is blocked. */
+    /**
+     * The prefix of map entries, including web sessions. No member writes them, but a dead member of 0.9.0 may still be listed with
+     * them, so they stay secret.
+     */
     public static final String MAPS = PREFIX + "map/";
 
     private ReservedKeys() {}

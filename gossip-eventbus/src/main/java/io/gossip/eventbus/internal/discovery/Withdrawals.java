@@ -115,6 +115,8 @@ final class Withdrawals {
                 + ErrorTextSanitizer.oneLine(
                         late.stream().sorted().map(NodeIdentity::nodeId).collect(Collectors.joining(", ")))
                 + ", whose requests may fail. Check those members and the network"
-                + (offer.bus() ? ". Members of 0.9.0 never confirm it for an event bus service" : "");
+                + (offer.bus()
+                        ? ". A cluster manager on the module path without --add-opens never confirms it for an event bus service"
+                        : "");
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A valid offer, and its form as the key {@code gossip:service/NAME/PORT}. The value is the JSON of {@link ServiceInfo}, with the
  * optional fields {@code "tls"}, {@code "metadata"} and {@code "busy"}. The offers of other members must pass the same rules as local ones.
  *
- * <p>The key of an event bus service is {@code gossip:service/NAME/bus}, and has only the optional fields. 0.9.0 skips it as malformed.
+ * <p>The key of an event bus service is {@code gossip:service/NAME/bus}, and has only the optional fields.
  *
  * @param port 0 for an event bus service
  * @param host null for the member's advertised host

@@ -24,8 +24,8 @@ public final class Settings {
 
     /** The keys that an application accepts. */
     public static final ConfigKeyCatalog OF_APPLICATIONS = part(
-                    key -> !key.metadata().scopes().equals(Set.of(PROGRAM)),
-                    "only the gossip program has this setting, and not an embedded member");
+            key -> !key.metadata().scopes().equals(Set.of(PROGRAM)),
+            "only the gossip program has this setting, and not an embedded member");
 
     private Settings() {}
 

@@ -210,8 +210,8 @@ class PeerPortConnectionManagerTest {
             NetSocket socket = get(client.connect(port.number(), "127.0.0.1"));
             socket.closeHandler(closed -> events.add("closed"));
             socket.handler(answer -> socket.write(Buffer.buffer().appendInt(BestEffortPeerChannel.MAX_BYTES + 1)));
-            socket.write(Buffer.buffer(
-                    ByteBufUtil.getBytes(PeerIdentityFrame.write(PeerIdentityFrame.Purpose.ACKNOWLEDGED_CHANNEL, caller))));
+            socket.write(Buffer.buffer(ByteBufUtil.getBytes(
+                    PeerIdentityFrame.write(PeerIdentityFrame.Purpose.ACKNOWLEDGED_CHANNEL, caller))));
             assertThat(take(events)).isEqualTo("closed");
         }
 

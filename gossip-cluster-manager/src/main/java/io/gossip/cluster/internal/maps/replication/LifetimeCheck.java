@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A suspend prolongs all values alike. If the first of them agree with the peer, the others are not fetched, so a step of
  * the wall clock costs little.
  *
- * <p>The peer's time can be too short, because 0.9.0 may have computed it from wall clocks. So a lifetime shrinks by no
+ * <p>The peer's time can be too short, because its clocks can be wrong too. So a lifetime shrinks by no
  * more than it can have grown, and a copy that differs by much more is ignored.
  */
 final class LifetimeCheck {
