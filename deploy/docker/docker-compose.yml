@@ -33,7 +33,7 @@ x-member: &member
     start_period: 20s
   read_only: true
   tmpfs:
-    # Netty and zstd unpack their native libraries into /tmp and load them from there.
+    # Netty unpacks its native library into /tmp and loads it from there.
     - /tmp:exec,mode=1777,size=64m
   cap_drop: [ALL]
   security_opt:

@@ -3,7 +3,7 @@
 @SuppressWarnings("module") // The targets of qualified exports are compiled after this module.
 module io.gossip.core {
     requires static transitive org.jspecify;
-    requires com.github.luben.zstd_jni;
+    requires aircompressor;
 
     exports io.gossip.core.identity;
     exports io.gossip.core.state;
@@ -13,6 +13,8 @@ module io.gossip.core {
     exports io.gossip.core.wire;
     exports io.gossip.core.signature;
     exports io.gossip.core.engine;
+    exports io.gossip.core.internal.encoding to
+            io.gossip.simulator;
     exports io.gossip.core.internal.hash to
             io.gossip.simulator;
     exports io.gossip.core.internal.keys to

@@ -95,7 +95,7 @@ class TarballIT {
                         "gossip-cli",
                         "vertx-core",
                         "netty-transport",
-                        "zstd-jni",
+                        "aircompressor",
                         "picocli",
                         "microraft")
                 .doesNotContain("assertj-core", "junit-jupiter", "kubernetes-model-core", "helm-java");

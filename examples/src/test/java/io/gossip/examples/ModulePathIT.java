@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compiles and runs applications on the module path, with no flag but the documented {@code --add-opens}. */
 class ModulePathIT {
@@ -63,13 +65,35 @@ class ModulePathIT {
                 .containsSubsequence("http1 hello", "web hello", "proxy hello", "grpc hello");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false", "false, true"})
+    void theVerticlesNeedNeitherNativeAccessNorUnsafe(boolean isModular, boolean denies)
+            throws IOException, InterruptedException {
+        List<String> flags =
+                denies ? List.of("--illegal-native-access=deny", "--sun-misc-unsafe-memory-access=deny") : List.of();
+
+        assertThat(run("modular-verticles", jars(), isModular, flags))
+                .contains("arrived while-joining", "arrived afterwards")
+                .noneMatch(line -> line.matches("(?i)WARNING: .*(restricted|unsafe|native).*"));
+    }
+
     private static Stream<String> jars() throws IOException {
         return Stream.of(
                 Files.readString(Path.of("target", "class-path")).strip().split(File.pathSeparator, -1));
     }
 
-    /** Returns the output of an application, which must succeed. */
     private List<String> run(String name, Stream<String> jars, String... flags)
+            throws IOException, InterruptedException {
+        String opens = "--add-opens=io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster";
+        return run(
+                name,
+                jars,
+                true,
+                Stream.concat(Stream.of(opens), Stream.of(flags)).toList());
+    }
+
+    /** Returns the output of an application, which must succeed. Unless it is modular, it runs on the class path. */
+    private List<String> run(String name, Stream<String> jars, boolean isModular, List<String> flags)
             throws IOException, InterruptedException {
         String modules = jars.collect(Collectors.joining(File.pathSeparator));
         String sources = "src/test/resources/" + name;
@@ -91,10 +115,11 @@ class ModulePathIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "--add-opens=io.vertx.core/io.vertx.core.eventbus.impl.clustered=io.gossip.cluster",
-                "--module-path=" + classes + File.pathSeparator + modules));
-        command.addAll(List.of(flags));
-        command.addAll(List.of("--module=app/app.Main", secretFile(directory).toString()));
+                (isModular ? "--module-path=" : "--class-path=") + classes + File.pathSeparator + modules));
+        command.addAll(flags);
+        command.addAll(List.of(
+                isModular ? "--module=app/app.Main" : "app.Main",
+                secretFile(directory).toString()));
         Path output = directory.resolve("output");
         Process application = new ProcessBuilder(command)
                 .redirectErrorStream(true)

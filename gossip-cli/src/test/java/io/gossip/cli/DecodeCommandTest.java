@@ -35,6 +35,16 @@ final class DecodeCommandTest {
     }
 
     @Test
+    void decodesADeflateBlock() {
+        CommandResult run =
+                CommandResult.of("decode", "--hex", "53b00002 801400 636062c83364648000967a0606c6021906340000 00");
+
+        assertThat(run.out())
+                .containsIgnoringWhitespaces("\"type\":\"deflate\"")
+                .containsIgnoringWhitespaces("\"nodeId\":\"n1\"");
+    }
+
+    @Test
     void decodesStatelessPartsOfV2Digest() {
         CommandResult run = CommandResult.of("decode", "--hex", "53b00201 01 00 01 40 02 46300498 01 0300 00");
 

@@ -97,7 +97,6 @@ final class ProgramIT {
         // The directory /proc is not writable.
         try (GossipProcess child = GossipProcess.start(
                 List.of("-Djava.io.tmpdir=/proc"), Map.of(), "node", "--listen-addr", "127.0.0.1:0")) {
-            child.awaitErr("Using the slower Java implementation of zstd");
             child.awaitErr("HTTP of ");
         }
     }

@@ -81,7 +81,7 @@ class ArchitectureTest {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", "com.github.luben.zstd..", "io.gossip.core..")
+                .resideInAnyPackage("java..", "org.jspecify..", "io.airlift.compress.zstd..", "io.gossip.core..")
                 .check(CORE);
     }
 

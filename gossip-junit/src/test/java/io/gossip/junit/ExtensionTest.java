@@ -39,7 +39,7 @@ class ExtensionTest {
 
     @Test
     void aFailureNamesTheSeedAndShowsFaultsAndLogsAndLeavesNoThread() {
-        failureOf(Throwing.class); // the first member in a JVM starts the one cleaner of all zstd contexts
+        failureOf(Throwing.class); // the first simulation loads an agent, which starts the JVM's attach listener
         Set<Thread> before = Thread.getAllStackTraces().keySet();
 
         Throwable failure = failureOf(Throwing.class);

@@ -3,6 +3,8 @@ package io.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.internal.wire.IdentityTable;
+import io.gossip.core.internal.wire.MessageCodec;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.Vertx;
 import java.io.File;
@@ -10,17 +12,18 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Starts a node in a class loader that has neither implementation of zstd. */
+/** Starts a node in a class loader that lacks the zstd library. */
 class MissingZstdTest {
     @Test
-    void theStartFailsAndNamesTheMissingJar() throws Exception {
+    void aNodeStartsAndRejectsAZstdBlockWithTheCause() throws Exception {
         List<URL> path = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            if (!entry.contains("aircompressor") && !entry.contains("zstd-jni")) {
+            if (!entry.contains("aircompressor")) {
                 path.add(Path.of(entry).toUri().toURL());
             }
         }
@@ -29,26 +32,26 @@ class MissingZstdTest {
         try (URLClassLoader loader =
                 new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             thread.setContextClassLoader(loader);
-            Supplier<?> start = (Supplier<?>) loader.loadClass(FailingStart.class.getName())
-                    .getConstructor()
-                    .newInstance();
+            Supplier<?> rejection = (Supplier<?>)
+                    loader.loadClass(Rejection.class.getName()).getConstructor().newInstance();
 
-            assertThat((Throwable) start.get())
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContainingAll("io.airlift:aircompressor", "java.io.tmpdir");
+            assertThat((String) rejection.get()).contains("ZSTD_UNAVAILABLE", "io.airlift.compress.zstd");
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    /** Returns the failure of a start. */
-    public static final class FailingStart implements Supplier<Throwable> {
+    /** Starts a node, and returns the result of decoding an ACK with one zstd block. */
+    public static final class Rejection implements Supplier<String> {
         @Override
-        public Throwable get() {
+        public String get() {
             Vertx vertx = Vertx.vertx();
             try {
-                return Waiting.failure(
-                        GossipNode.start(vertx, new GossipNodeOptions().setListenAddress("127.0.0.1:0")));
+                Waiting.result(GossipNode.start(vertx, new GossipNodeOptions().setListenAddress("127.0.0.1:0")));
+                byte[] ack = HexFormat.of().parseHex("53b00002" + "010900" + "28b52ffd2000010000" + "00");
+                return new MessageCodec(1 << 16, new IdentityTable())
+                        .decode(ack)
+                        .toString();
             } finally {
                 Waiting.result(vertx.close());
             }

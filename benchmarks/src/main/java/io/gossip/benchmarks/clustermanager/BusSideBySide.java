@@ -165,7 +165,7 @@ public final class BusSideBySide {
         put(
                 row,
                 ManagerUnderTest.GOSSIP,
-                size(name -> name.matches("io/gossip/(core|config|common|transport|cluster)/.*|.*zstd.*")));
+                size(name -> name.matches("io/gossip/(core|config|common|transport|cluster)/.*|io/airlift/.*")));
         put(row, ManagerUnderTest.HAZELCAST, size(name -> name.contains("hazelcast") && !name.startsWith("io/gossip")));
     }
 

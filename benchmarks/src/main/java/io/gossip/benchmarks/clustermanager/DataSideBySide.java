@@ -71,7 +71,7 @@ public final class DataSideBySide {
                 ManagerUnderTest.GOSSIP,
                 BusSideBySide.size(
                         name -> name.matches(
-                                "(io/gossip/(core|config|common|transport|cluster|consistent)|io/microraft|org/slf4j)/.*|.*zstd.*")));
+                                "(io/gossip/(core|config|common|transport|cluster|consistent)|io/microraft|org/slf4j)/.*|io/airlift/.*")));
         table.put(row, ManagerUnderTest.HAZELCAST, BusSideBySide.size(name -> name.contains("hazelcast")));
         table.print();
     }

@@ -109,31 +109,36 @@ public final class DatagramJsonConverter {
         ObjectNode json = JSON.objectNode()
                 .put("bits", bucket.range().bits())
                 .put("prefix", bucket.range().prefix());
-        if (bucket instanceof Bucket.Brief brief) {
-            form(json, "brief", brief.heartbeats().length, brief.check())
-                    .put("versionCheck", HEX.toHexDigits(brief.versionCheck()));
-            ArrayNode lowBits = json.putArray("heartbeatsLow");
-            for (int heartbeat : brief.heartbeats()) {
-                lowBits.add(heartbeat);
-            }
-        } else if (bucket instanceof Bucket.News news) {
-            ArrayNode lowBits = form(json, "news", news.members(), news.check()).putArray("heartbeatsLow");
-            int next = 0;
-            for (int i = 0; i < news.members(); i++) {
-                if ((news.told() >>> i & 1) == 0) {
-                    lowBits.addNull();
-                } else {
-                    lowBits.add((int) news.heartbeats()[next++]);
+        switch (bucket) {
+            case Bucket.Brief brief -> {
+                form(json, "brief", brief.heartbeats().length, brief.check())
+                        .put("versionCheck", HEX.toHexDigits(brief.versionCheck()));
+                ArrayNode lowBits = json.putArray("heartbeatsLow");
+                for (int heartbeat : brief.heartbeats()) {
+                    lowBits.add(heartbeat);
                 }
             }
-        } else if (bucket instanceof Bucket.Numbers full) {
-            ArrayNode rows = form(json, "numbers", full.members(), full.check()).putArray("numbers");
-            long[] all = full.numbers();
-            for (int i = 0; i < all.length; i += 3) {
-                numbers(rows.addObject(), all[i], all[i + 1], all[i + 2]);
+            case Bucket.News news -> {
+                ArrayNode lowBits =
+                        form(json, "news", news.members(), news.check()).putArray("heartbeatsLow");
+                int next = 0;
+                for (int i = 0; i < news.members(); i++) {
+                    if ((news.told() >>> i & 1) == 0) {
+                        lowBits.addNull();
+                    } else {
+                        lowBits.add((int) news.heartbeats()[next++]);
+                    }
+                }
             }
-        } else {
-            json.put("form", "names");
+            case Bucket.Numbers full -> {
+                ArrayNode rows =
+                        form(json, "numbers", full.members(), full.check()).putArray("numbers");
+                long[] all = full.numbers();
+                for (int i = 0; i < all.length; i += 3) {
+                    numbers(rows.addObject(), all[i], all[i + 1], all[i + 2]);
+                }
+            }
+            case Bucket.Names _ -> json.put("form", "names");
         }
         return json;
     }
@@ -179,26 +184,23 @@ public final class DatagramJsonConverter {
     }
 
     private static ObjectNode op(Dissection.Op op) {
-        if (op instanceof Dissection.Op.Node node) {
-            return identity(JSON.objectNode().put("op", "Node"), node.identity())
-                    .put("lastGcVersion", Long.toUnsignedString(node.lastGcVersion()))
-                    .put("fromVersionExcluded", Long.toUnsignedString(node.fromVersionExcluded()));
-        }
-        if (op instanceof Dissection.Op.KeyValue keyValue) {
-            KeyMutation mutation = keyValue.mutation();
-            return JSON.objectNode()
-                    .put("op", "KeyValue")
-                    .put("key", mutation.key())
-                    .put("value", mutation.value())
-                    .put("version", Long.toUnsignedString(mutation.version()))
-                    .put("status", StatusName.of(mutation.status()));
-        }
-        if (op instanceof Dissection.Op.SetMaxVersion max) {
-            return JSON.objectNode()
-                    .put("op", "SetMaxVersion")
-                    .put("maxVersion", Long.toUnsignedString(max.maxVersion()));
-        }
-        throw new AssertionError("unhandled op: " + op);
+        return switch (op) {
+            case Dissection.Op.Node node ->
+                identity(JSON.objectNode().put("op", "Node"), node.identity())
+                        .put("lastGcVersion", Long.toUnsignedString(node.lastGcVersion()))
+                        .put("fromVersionExcluded", Long.toUnsignedString(node.fromVersionExcluded()));
+            case Dissection.Op.KeyValue keyValue -> {
+                KeyMutation mutation = keyValue.mutation();
+                yield JSON.objectNode()
+                        .put("op", "KeyValue")
+                        .put("key", mutation.key())
+                        .put("value", mutation.value())
+                        .put("version", Long.toUnsignedString(mutation.version()))
+                        .put("status", StatusName.of(mutation.status()));
+            }
+            case Dissection.Op.SetMaxVersion max ->
+                JSON.objectNode().put("op", "SetMaxVersion").put("maxVersion", Long.toUnsignedString(max.maxVersion()));
+        };
     }
 
     private static ObjectNode summary(NodeDelta delta) {
@@ -215,7 +217,13 @@ public final class DatagramJsonConverter {
         for (Dissection.Block block : stream.blocks()) {
             blocks.addObject()
                     .put("offset", block.offset())
-                    .put("type", block.compressed() ? "zstd" : "raw")
+                    .put(
+                            "type",
+                            switch (block.compression()) {
+                                case NONE -> "raw";
+                                case ZSTD -> "zstd";
+                                case DEFLATE -> "deflate";
+                            })
                     .put("wireLength", block.wireLength())
                     .put("contentLength", block.content().length)
                     .put("contentSha256", sha256(block.content()));

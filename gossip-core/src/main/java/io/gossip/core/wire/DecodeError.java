@@ -17,9 +17,9 @@ public enum DecodeError {
     BAD_UTF8,
     /** An address family is neither 4 nor 6. */
     BAD_ADDRESS_FAMILY,
-    /** A block type is above 2. */
+    /** A block type is unknown. */
     BAD_BLOCK_TYPE,
-    /** A compressed block is invalid, or expands to more than 65,535 bytes. */
+    /** A zstd block is invalid, or expands to more than 65,535 bytes. */
     BAD_ZSTD,
     /** The tag of a delta operation is above 2. */
     BAD_OP,
@@ -38,5 +38,9 @@ public enum DecodeError {
     /** The decompressed content of a stream exceeds the configured limit. */
     STREAM_TOO_LARGE,
     /** A V2 digest has an invalid kind, number or bucket. */
-    BAD_DIGEST
+    BAD_DIGEST,
+    /** A DEFLATE block is invalid, or expands to more than 65,535 bytes. */
+    BAD_DEFLATE,
+    /** The datagram has a zstd block, and this JVM cannot load the library that reads it. */
+    ZSTD_UNAVAILABLE
 }

@@ -5,12 +5,14 @@ import io.gossip.core.engine.Effect;
 import io.gossip.core.engine.EngineStats;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.internal.effects.EffectBuffer;
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.internal.membership.MemberLifecycleRegistry;
 import io.gossip.core.internal.membership.TrackedMember;
 import io.gossip.core.reconcile.Delta;
 import io.gossip.core.state.NodeDelta;
 import io.gossip.core.state.NodeState;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -167,13 +169,16 @@ public final class EagerUpdatePusher {
                         update -> update.isOver() || !update.node.equals(members.cluster.find(update.node.identity())));
         boolean isBulk = pending.size() > BULK_MEMBERS;
         Map<NodeState, Long> from = fromVersions(!isBulk);
-        OutgoingMessageEncoder.Push shared = null;
+        Map<Compression, OutgoingMessageEncoder.Push> shared = new EnumMap<>(Compression.class);
         OutgoingMessageEncoder.Push last = null;
         for (GossipAddress target : targets()) {
             // No member is sent its own state, so only an owner of an update needs a datagram of its own.
             boolean isOwner = pending.values().stream().anyMatch(update -> update.isOwnedBy(target));
-            last = isOwner || shared == null ? write(from, target, isBulk) : shared;
-            shared = isOwner ? shared : last;
+            // Only a bulk push is long enough to be compressed.
+            Compression compression = isBulk ? CompressionChoice.towards(target, members) : Compression.NONE;
+            last = isOwner
+                    ? write(from, target, isBulk)
+                    : shared.computeIfAbsent(compression, _ -> write(from, target, isBulk));
             if (hasNewVersions(last.delta())) {
                 pauses = isBulk ? BULK_PAUSES : 1;
                 pushedAtNanos = nowNanos;

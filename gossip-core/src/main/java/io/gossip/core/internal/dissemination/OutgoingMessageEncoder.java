@@ -185,8 +185,7 @@ public final class OutgoingMessageEncoder {
         } else {
             members.evicted.hiddenFrom(target, () -> digest.write(writer, version, maxBytes, EMPTY_DELTA_BYTES, null));
         }
-        writer.beginDelta(EMPTY_DELTA_BYTES);
-        writer.endDelta();
+        writer.emptyDelta();
         return writer.finish();
     }
 
@@ -235,8 +234,7 @@ public final class OutgoingMessageEncoder {
     private byte[] withoutDelta(Digest part) {
         writer.begin(ProtocolVersion.V2, MessageType.SYN_ACK);
         writer.compactDigest(part);
-        writer.beginDelta(EMPTY_DELTA_BYTES);
-        writer.endDelta();
+        writer.emptyDelta();
         return writer.finish();
     }
 
@@ -294,8 +292,8 @@ public final class OutgoingMessageEncoder {
     /** Encodes the changes of some states after the given versions, in an ACK of at most {@code maxBytes}. */
     Push push(ProtocolVersion version, Map<NodeState, Long> fromVersions, GossipAddress target, int maxBytes) {
         beginUnasked(version);
-        Delta delta = deltas.build(
-                fromVersions, writer.beginDelta(maxBytes - writer.length()), policy.towards(target, false));
+        Delta delta =
+                deltas.build(fromVersions, budget(maxBytes - writer.length(), target), policy.towards(target, false));
         writer.endDelta();
         count(delta);
         return new Push(writer.finish(), delta, deltas.wasCut());
@@ -354,7 +352,7 @@ public final class OutgoingMessageEncoder {
     }
 
     private ByteBudget beginReceipt(TrackedMember member, int maxBytes) {
-        ByteBudget budget = writer.beginDelta(maxBytes - writer.length());
+        ByteBudget budget = budget(maxBytes - writer.length(), member.identity().gossipAddress());
         addNothingNew(member.node, member.isEvicted() ? 0 : member.node.maxVersion(), budget);
         return budget;
     }
@@ -368,7 +366,9 @@ public final class OutgoingMessageEncoder {
         if (!ControlKeyRequestDigestWriter.write(writer, version, members, peer, random)) {
             return null;
         }
-        ByteBudget budget = writer.beginDelta(members.config().maxDatagramBytes() - writer.length());
+        ByteBudget budget = budget(
+                members.config().maxDatagramBytes() - writer.length(),
+                peer.identity().gossipAddress());
         boolean isTruthful = peer.node.isComplete() || addNothingNew(peer.node, peer.node.maxVersion(), budget);
         writer.endDelta();
         byte[] request = writer.finish();
@@ -432,7 +432,11 @@ public final class OutgoingMessageEncoder {
     private ByteBudget beginDelta(GossipAddress target, int maxBytes) {
         int limitBytes = paths.limitBytes(target, maxBytes);
         int available = writer.length() < limitBytes ? limitBytes - writer.length() : limitBytes;
-        return writer.beginDelta(Math.min(available, maxBytes - writer.length()));
+        return budget(Math.min(available, maxBytes - writer.length()), target);
+    }
+
+    private ByteBudget budget(int deltaBytes, GossipAddress target) {
+        return writer.beginDelta(deltaBytes, () -> CompressionChoice.towards(target, members));
     }
 
     /** Ends a response with its delta, or with an entry that exceeds the peer's size limit instead. */
@@ -440,7 +444,7 @@ public final class OutgoingMessageEncoder {
         OverBudgetDeltaEntry entry = deltas.overBudget().isEmpty() ? null : chooseOverBudget(limited, target, maxBytes);
         Delta delta = entry == null
                 ? limited
-                : deltas.buildFrom(entry, writer.beginDelta(deltaBytes(entry)), policy.towards(target, false));
+                : deltas.buildFrom(entry, budget(deltaBytes(entry), target), policy.towards(target, false));
         writer.endDelta();
         wasDeltaEmpty = delta.isEmpty();
         deltasInRound += wasDeltaEmpty ? 0 : 1;

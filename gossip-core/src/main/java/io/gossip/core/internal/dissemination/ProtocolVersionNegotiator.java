@@ -161,6 +161,7 @@ public final class ProtocolVersionNegotiator {
             readByAll = lower(readByAll, best);
             if (probes
                     && best == ProtocolVersion.V0
+                    && member.announcesNothing() // V1 needs zstd, which a member whose keys are late must not load
                     && member.v1Probe().nextRound() <= round
                     && (due == null
                             || member.v1Probe().nextRound() < due.v1Probe().nextRound())) {

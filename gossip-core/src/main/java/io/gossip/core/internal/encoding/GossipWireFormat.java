@@ -21,8 +21,6 @@ public final class GossipWireFormat {
 
     public static final int BLOCK_HEADER_BYTES = 3;
     public static final int END_OF_STREAM = 0;
-    public static final int ZSTD_BLOCK = 1;
-    public static final int RAW_BLOCK = 2;
 
     public static final int NODE_OP = 0;
     public static final int KEY_VALUE_OP = 1;

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/**
- * The constants and little-endian numbers of the wire format, and the Zstandard compression of its blocks, with a native
- * library or a pure Java fallback.
- */
+/** The constants and little-endian numbers of the wire format, and the compression of its blocks. */
 @NullMarked
 package io.gossip.core.internal.encoding;
 

@@ -18,7 +18,7 @@ public final class Capabilities {
 
     /** {@return the value with which a node starts, given the words that depend on the configuration of its engine} */
     public static String ofNode(String configured) {
-        return with(Optional.of(configured), Member.RESUME, Member.ARCHIVE, Member.AGES, Member.ITEMS)
+        return with(Optional.of(configured), Member.RESUME, Member.ARCHIVE, Member.AGES, Member.ITEMS, Member.DEFLATE)
                 .orElseThrow();
     }
 

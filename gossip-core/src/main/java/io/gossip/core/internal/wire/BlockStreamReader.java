@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.wire;
 
+import io.gossip.core.internal.encoding.Compression;
+import io.gossip.core.internal.encoding.Deflate;
 import io.gossip.core.internal.encoding.GossipWireFormat;
-import io.gossip.core.internal.encoding.ZstdDecompressor;
+import io.gossip.core.internal.encoding.Zstd;
 import io.gossip.core.wire.DecodeError;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Reads a whole block stream and exposes its content as one contiguous buffer. Items may span blocks, and a contiguous
@@ -38,54 +41,63 @@ final class BlockStreamReader {
         while (true) {
             int offset = datagram.position();
             int type = datagram.u8("the block type");
-            switch (type) {
-                case GossipWireFormat.END_OF_STREAM -> {
-                    endOffset = offset;
-                    observer.streamEnd(buffer, length);
-                    content.reset(buffer, 0, length);
-                    return content;
-                }
-                case GossipWireFormat.ZSTD_BLOCK, GossipWireFormat.RAW_BLOCK -> block(datagram, offset, type, observer);
-                default ->
-                    throw datagram.malformed(
-                            DecodeError.BAD_BLOCK_TYPE, offset, "block type must be 0, 1 or 2, was " + type);
+            if (type == GossipWireFormat.END_OF_STREAM) {
+                endOffset = offset;
+                observer.streamEnd(buffer, length);
+                content.reset(buffer, 0, length);
+                return content;
             }
+            Compression compression = Compression.ofBlockType(type);
+            if (compression == null) {
+                throw datagram.malformed(
+                        DecodeError.BAD_BLOCK_TYPE, offset, "block type must be 0, 1, 2 or 128, was " + type);
+            }
+            block(datagram, offset, compression, observer);
         }
     }
 
-    private void block(BoundsCheckedWireReader datagram, int offset, int type, DatagramParseObserver observer)
+    private void block(
+            BoundsCheckedWireReader datagram, int offset, Compression compression, DatagramParseObserver observer)
             throws MalformedDatagramException {
         int wireLength = datagram.u16("the block length");
         if (wireLength > datagram.remaining()) {
             throw datagram.malformed(DecodeError.TRUNCATED, datagram.position(), "ends inside the block payload");
         }
         recordBlock(offset);
-        int added =
-                type == GossipWireFormat.RAW_BLOCK ? readRaw(datagram, wireLength) : zstd(datagram, offset, wireLength);
+        ensureCapacity(compression == Compression.NONE ? wireLength : GossipWireFormat.MAX_BLOCK_BYTES);
+        int added = switch (compression) {
+            case NONE -> readRaw(datagram, wireLength);
+            case ZSTD -> readZstd(datagram, offset, wireLength);
+            case DEFLATE -> Deflate.decompress(datagram.bytes(), datagram.position(), wireLength, buffer, length);
+        };
+        if (added < 0) {
+            throw datagram.malformed(
+                    compression == Compression.ZSTD ? DecodeError.BAD_ZSTD : DecodeError.BAD_DEFLATE,
+                    offset,
+                    "block does not decompress to at most 65535 bytes");
+        }
         if (added > maxStreamBytes - length) {
             throw datagram.malformed(
                     DecodeError.STREAM_TOO_LARGE, offset, "stream content exceeds " + maxStreamBytes + " bytes");
         }
         length += added;
         datagram.skip(wireLength);
-        observer.block(offset, type, wireLength, added);
+        observer.block(offset, compression, wireLength, added);
     }
 
     private int readRaw(BoundsCheckedWireReader datagram, int wireLength) {
-        ensureCapacity(wireLength);
         System.arraycopy(datagram.bytes(), datagram.position(), buffer, length, wireLength);
         return wireLength;
     }
 
-    private int zstd(BoundsCheckedWireReader datagram, int offset, int wireLength) throws MalformedDatagramException {
-        ZstdDecompressor decompressor = ZstdDecompressor.ofThread();
-        int added = decompressor.decompress(datagram.bytes(), datagram.position(), wireLength);
-        if (added == ZstdDecompressor.BAD) {
-            throw datagram.malformed(DecodeError.BAD_ZSTD, offset, "block does not decompress to at most 65535 bytes");
+    private int readZstd(BoundsCheckedWireReader datagram, int offset, int wireLength)
+            throws MalformedDatagramException {
+        Optional<String> failure = Zstd.failure();
+        if (failure.isPresent()) {
+            throw datagram.malformed(
+                    DecodeError.ZSTD_UNAVAILABLE, offset, "needs zstd, which cannot be loaded: " + failure.get());
         }
-        ensureCapacity(added);
-        System.arraycopy(decompressor.content(), 0, buffer, length, added);
-        return added;
+        return Zstd.decompress(datagram.bytes(), datagram.position(), wireLength, buffer, length);
     }
 
     private void ensureCapacity(int bytes) {

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.wire;
 
+import io.gossip.core.internal.encoding.Compression;
+import io.gossip.core.internal.encoding.Deflate;
 import io.gossip.core.internal.encoding.GossipWireFormat;
-import io.gossip.core.internal.encoding.ZstdCompressor;
+import io.gossip.core.internal.encoding.Zstd;
 
 /**
  * Writes content as a block stream. All blocks but the last hold exactly 16,384 bytes, so splitting the finished
@@ -16,31 +18,12 @@ final class BlockStreamWriter {
      * The space after the limit that {@link #write} may use, because it writes a block before it knows that the block
      * fits.
      */
-    static final int SLACK_BYTES = GossipWireFormat.BLOCK_HEADER_BYTES + ZstdCompressor.BLOCK_BOUND;
+    static final int SLACK_BYTES = GossipWireFormat.BLOCK_HEADER_BYTES + Zstd.BLOCK_BOUND;
 
     private BlockStreamWriter() {}
 
     /**
-     * Writes the stream of a digest. A digest of one block, which is about 300 members, is compressed for speed,
-     * because it is written and read for every message. A longer digest, or one that does not fit that way, is
-     * compressed for size.
-     *
-     * @param content the content, starting at index 0
-     * @param length the length of the content
-     * @param target the output, with {@link #SLACK_BYTES} after {@code limit}
-     * @param at the start of the stream in the target
-     * @param limit the maximum end of the stream, exclusive
-     * @return the end of the stream, or {@link #DOES_NOT_FIT}
-     */
-    static int writeDigest(byte[] content, int length, byte[] target, int at, int limit) {
-        int end = length <= GossipWireFormat.BLOCK_BYTES
-                ? write(ZstdCompressor.FAST_DIGESTS, content, length, target, at, limit)
-                : DOES_NOT_FIT;
-        return end == DOES_NOT_FIT ? write(ZstdCompressor.DIGESTS, content, length, target, at, limit) : end;
-    }
-
-    /**
-     * Writes the stream of a delta.
+     * Writes a whole stream with zstd, as chitchat does.
      *
      * @param content the content, starting at index 0
      * @param length the length of the content
@@ -50,13 +33,15 @@ final class BlockStreamWriter {
      * @return the end of the stream, or {@link #DOES_NOT_FIT}
      */
     static int write(byte[] content, int length, byte[] target, int at, int limit) {
-        return write(ZstdCompressor.DELTAS, content, length, target, at, limit);
-    }
-
-    private static int write(ZstdCompressor compressor, byte[] content, int length, byte[] target, int at, int limit) {
         int end = at;
         for (int from = 0; from < length; from += GossipWireFormat.BLOCK_BYTES) {
-            end = block(compressor, content, from, Math.min(GossipWireFormat.BLOCK_BYTES, length - from), target, end);
+            end = block(
+                    Compression.ZSTD,
+                    content,
+                    from,
+                    Math.min(GossipWireFormat.BLOCK_BYTES, length - from),
+                    target,
+                    end);
             if (end >= limit) return DOES_NOT_FIT;
         }
         if (end >= limit) return DOES_NOT_FIT;
@@ -65,32 +50,20 @@ final class BlockStreamWriter {
     }
 
     /** Writes one block, compressed if that makes it shorter, and returns its end. */
-    static int block(byte[] content, int from, int length, byte[] target, int at) {
-        return block(ZstdCompressor.DELTAS, content, from, length, target, at);
-    }
-
-    // Unlike chitchat, this gives zstd enough space for any result and compares the lengths afterwards. With less
-    // space, zstd would throw an exception for every incompressible block.
-    private static int block(ZstdCompressor compressor, byte[] content, int from, int length, byte[] target, int at) {
+    static int block(Compression wanted, byte[] content, int from, int length, byte[] target, int at) {
         int payload = at + GossipWireFormat.BLOCK_HEADER_BYTES;
-        int wireLength = compressor.compress(content, from, length, target, payload);
-        if (wireLength >= length) {
-            return plainBlock(content, from, length, target, at);
+        int compressedLength = switch (wanted) {
+            case NONE -> length;
+            case ZSTD -> Zstd.compress(content, from, length, target, payload);
+            case DEFLATE -> Deflate.compress(content, from, length, target, payload);
+        };
+        boolean isShorter = compressedLength < length;
+        if (!isShorter) {
+            System.arraycopy(content, from, target, payload, length);
         }
-        header(GossipWireFormat.ZSTD_BLOCK, wireLength, target, at);
-        return payload + wireLength;
-    }
-
-    /** Writes one uncompressed block and returns its end. */
-    static int plainBlock(byte[] content, int from, int length, byte[] target, int at) {
-        int payload = at + GossipWireFormat.BLOCK_HEADER_BYTES;
-        System.arraycopy(content, from, target, payload, length);
-        header(GossipWireFormat.RAW_BLOCK, length, target, at);
-        return payload + length;
-    }
-
-    private static void header(int tag, int wireLength, byte[] target, int at) {
-        target[at] = (byte) tag;
+        int wireLength = Math.min(compressedLength, length);
+        target[at] = (byte) (isShorter ? wanted : Compression.NONE).blockType();
         GossipWireFormat.putU16(target, at + 1, wireLength);
+        return payload + wireLength;
     }
 }

@@ -46,22 +46,19 @@ public final class DatagramDissector {
 
     private static Dissection anatomy(Envelope envelope, DissectionRecorder recorder) {
         ProtocolVersion version = envelope.version();
-        Message message = envelope.message();
-        if (message instanceof Message.Syn syn) {
-            return new Dissection.Anatomy(
-                    version, MessageType.SYN, digest(version, syn.digest(), recorder), syn.clusterId(), null);
-        }
-        if (message instanceof Message.SynAck synAck) {
-            Dissection.DigestPart digest = digest(version, synAck.digest(), recorder);
-            return new Dissection.Anatomy(version, MessageType.SYN_ACK, digest, null, delta(synAck.delta(), recorder));
-        }
-        if (message instanceof Message.Ack ack) {
-            return new Dissection.Anatomy(version, MessageType.ACK, null, null, delta(ack.delta(), recorder));
-        }
-        if (message instanceof Message.BadCluster) {
-            return new Dissection.Anatomy(version, MessageType.BAD_CLUSTER, null, null, null);
-        }
-        throw new AssertionError("unhandled message: " + message);
+        return switch (envelope.message()) {
+            case Message.Syn syn ->
+                new Dissection.Anatomy(
+                        version, MessageType.SYN, digest(version, syn.digest(), recorder), syn.clusterId(), null);
+            case Message.SynAck synAck -> {
+                Dissection.DigestPart digest = digest(version, synAck.digest(), recorder);
+                yield new Dissection.Anatomy(
+                        version, MessageType.SYN_ACK, digest, null, delta(synAck.delta(), recorder));
+            }
+            case Message.Ack ack ->
+                new Dissection.Anatomy(version, MessageType.ACK, null, null, delta(ack.delta(), recorder));
+            case Message.BadCluster _ -> new Dissection.Anatomy(version, MessageType.BAD_CLUSTER, null, null, null);
+        };
     }
 
     private static Dissection.DigestPart digest(ProtocolVersion version, Digest entries, DissectionRecorder recorder) {

@@ -2,6 +2,7 @@
 package io.gossip.core.internal.wire;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.state.KeyMutation;
 
 /**
@@ -13,7 +14,7 @@ interface DatagramParseObserver {
     DatagramParseObserver NONE = new DatagramParseObserver() {};
 
     /** Called after each block. Its content is the last {@code contentLength} bytes of the stream so far. */
-    default void block(int offset, int type, int wireLength, int contentLength) {}
+    default void block(int offset, Compression compression, int wireLength, int contentLength) {}
 
     /** Called at the end of a stream. Its content is the first {@code length} bytes, valid only during the call. */
     default void streamEnd(byte[] content, int length) {}

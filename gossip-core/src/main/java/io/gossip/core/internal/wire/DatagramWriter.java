@@ -3,6 +3,7 @@ package io.gossip.core.internal.wire;
 
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.encoding.CompactDigestWriter;
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.reconcile.ByteBudget;
@@ -10,6 +11,7 @@ import io.gossip.core.reconcile.Delta;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.wire.ProtocolVersion;
 import java.util.Arrays;
+import java.util.function.Supplier;
 
 /**
  * Encodes messages one at a time into a reusable buffer. Call {@link #begin}, write the parts of the message in wire
@@ -102,7 +104,7 @@ public final class DatagramWriter {
         int limit = maxDatagramBytes - reserveBytes;
         int end = switch (version) {
             case V0 -> plainDigest(image, limit);
-            case V1 -> BlockStreamWriter.writeDigest(image.bytes(), image.plainBytes(), scratch.buffer, length, limit);
+            case V1 -> BlockStreamWriter.write(image.bytes(), image.plainBytes(), scratch.buffer, length, limit);
             case V2 ->
                 limit < length ? -1 : new CompactDigestWriter(scratch.buffer).write(image.toDigest(), length, limit);
         };
@@ -150,10 +152,11 @@ public final class DatagramWriter {
      * Begins the delta of this message, which the caller then writes one operation at a time.
      *
      * @param maxBytes the maximum length of the encoded delta; the space left in the datagram also limits it
+     * @param compression chooses what the receiver reads; not called for a datagram that fits into one packet
      * @return the budget that accepts the operations; valid until {@link #endDelta}
      */
-    public ByteBudget beginDelta(int maxBytes) {
-        scratch.delta.begin(scratch.buffer, length, Math.min(maxBytes, remaining()));
+    public ByteBudget beginDelta(int maxBytes, Supplier<Compression> compression) {
+        scratch.delta.begin(scratch.buffer, length, Math.min(maxBytes, remaining()), compression);
         return scratch.delta;
     }
 
@@ -171,6 +174,11 @@ public final class DatagramWriter {
     /** Ends the current delta. The datagram must have had at least one byte left when the delta began. */
     public void endDelta() {
         length = scratch.delta.finish();
+    }
+
+    /** Appends an empty delta. The datagram must have at least one byte left. */
+    public void emptyDelta() {
+        scratch.buffer[length++] = GossipWireFormat.END_OF_STREAM;
     }
 
     /**

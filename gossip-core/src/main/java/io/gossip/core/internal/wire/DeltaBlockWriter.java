@@ -2,10 +2,12 @@
 package io.gossip.core.internal.wire;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.NodeHead;
 import io.gossip.core.state.KeyMutation;
+import java.util.function.Supplier;
 
 /**
  * Writes the block stream of a delta one operation at a time, for as long as each operation is certain to fit.
@@ -27,8 +29,11 @@ final class DeltaBlockWriter implements ByteBudget {
      */
     static final int ONE_PACKET_BYTES = 1_232;
 
+    private static final Supplier<Compression> UNCOMPRESSED = () -> Compression.NONE;
+
     private final DeltaOperationEncoder pending = new DeltaOperationEncoder();
     private byte[] target = new byte[0];
+    private Supplier<Compression> compression = UNCOMPRESSED;
     private int start;
     private int end;
     private int flushedBytes;
@@ -39,8 +44,10 @@ final class DeltaBlockWriter implements ByteBudget {
      *
      * @param target the output, with {@link BlockStreamWriter#SLACK_BYTES} after {@code start + budget}
      * @param budget the maximum length of the delta, including its end byte
+     * @param compression see {@link DatagramWriter#beginDelta}
      */
-    void begin(byte[] target, int start, int budget) {
+    void begin(byte[] target, int start, int budget, Supplier<Compression> compression) {
+        this.compression = compression;
         this.target = target;
         this.start = start;
         this.end = start;
@@ -53,11 +60,11 @@ final class DeltaBlockWriter implements ByteBudget {
     int finish() {
         if (pending.length() > 0) {
             boolean onePacket = end + encodedBound(pending.length()) <= ONE_PACKET_BYTES;
-            end = onePacket
-                    ? BlockStreamWriter.plainBlock(pending.bytes(), 0, pending.length(), target, end)
-                    : BlockStreamWriter.block(pending.bytes(), 0, pending.length(), target, end);
+            Compression wanted = onePacket ? Compression.NONE : compression.get();
+            end = BlockStreamWriter.block(wanted, pending.bytes(), 0, pending.length(), target, end);
             pending.clear();
         }
+        compression = UNCOMPRESSED; // a thread's writer must not keep an engine reachable
         target[end] = GossipWireFormat.END_OF_STREAM;
         return end + 1;
     }
@@ -114,7 +121,8 @@ final class DeltaBlockWriter implements ByteBudget {
 
     private void flushFullBlocks() {
         while (pending.length() > GossipWireFormat.BLOCK_BYTES) {
-            end = BlockStreamWriter.block(pending.bytes(), 0, GossipWireFormat.BLOCK_BYTES, target, end);
+            end = BlockStreamWriter.block(
+                    compression.get(), pending.bytes(), 0, GossipWireFormat.BLOCK_BYTES, target, end);
             pending.dropFirst(GossipWireFormat.BLOCK_BYTES);
             flushedBytes += GossipWireFormat.BLOCK_BYTES;
         }

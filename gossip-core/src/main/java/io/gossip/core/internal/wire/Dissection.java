@@ -2,6 +2,7 @@
 package io.gossip.core.internal.wire;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.reconcile.Digest;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeDelta;
@@ -68,11 +69,11 @@ public sealed interface Dissection permits Dissection.Anatomy, Undecodable {
      * One block of a stream.
      *
      * @param offset the offset of its type byte in the datagram
-     * @param compressed whether the payload is compressed with zstd
+     * @param compression the encoding of the payload
      * @param wireLength the length of the payload, in bytes
      * @param content the decompressed content; must not be modified
      */
-    record Block(int offset, boolean compressed, int wireLength, byte[] content) {}
+    record Block(int offset, Compression compression, int wireLength, byte[] content) {}
 
     /** An operation of a delta. */
     sealed interface Op {

@@ -2,7 +2,7 @@
 package io.gossip.core.internal.wire;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.core.internal.encoding.GossipWireFormat;
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.state.KeyMutation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ final class DissectionRecorder implements DatagramParseObserver {
     private final List<SeenBlock> blocks = new ArrayList<>();
 
     /** A block whose content has not been copied out of its stream yet. */
-    private record SeenBlock(int offset, int type, int wireLength, int contentLength) {}
+    private record SeenBlock(int offset, Compression compression, int wireLength, int contentLength) {}
 
     /** Removes and returns the next stream of the datagram. */
     Dissection.Stream nextStream() {
@@ -29,8 +29,8 @@ final class DissectionRecorder implements DatagramParseObserver {
     }
 
     @Override
-    public void block(int offset, int type, int wireLength, int contentLength) {
-        blocks.add(new SeenBlock(offset, type, wireLength, contentLength));
+    public void block(int offset, Compression compression, int wireLength, int contentLength) {
+        blocks.add(new SeenBlock(offset, compression, wireLength, contentLength));
     }
 
     @Override
@@ -40,10 +40,7 @@ final class DissectionRecorder implements DatagramParseObserver {
         for (SeenBlock seen : blocks) {
             int to = from + seen.contentLength();
             finished.add(new Dissection.Block(
-                    seen.offset(),
-                    seen.type() == GossipWireFormat.ZSTD_BLOCK,
-                    seen.wireLength(),
-                    Arrays.copyOfRange(content, from, to)));
+                    seen.offset(), seen.compression(), seen.wireLength(), Arrays.copyOfRange(content, from, to)));
             from = to;
         }
         blocks.clear();

@@ -102,25 +102,24 @@ public final class MessageCodec {
     }
 
     private static void write(Envelope envelope, DatagramWriter writer) {
-        Message message = envelope.message();
-        writer.begin(envelope.version(), typeOf(message));
-        if (message instanceof Message.Syn syn) {
-            digest(syn.digest(), envelope.version(), writer);
-            writer.clusterId(syn.clusterId());
-        } else if (message instanceof Message.SynAck synAck) {
-            digest(synAck.digest(), envelope.version(), writer);
-            delta(synAck.delta(), writer);
-        } else if (message instanceof Message.Ack ack) {
-            delta(ack.delta(), writer);
+        ProtocolVersion version = envelope.version();
+        switch (envelope.message()) {
+            case Message.Syn syn -> {
+                writer.begin(version, MessageType.SYN);
+                digest(syn.digest(), version, writer);
+                writer.clusterId(syn.clusterId());
+            }
+            case Message.SynAck synAck -> {
+                writer.begin(version, MessageType.SYN_ACK);
+                digest(synAck.digest(), version, writer);
+                delta(synAck.delta(), writer);
+            }
+            case Message.Ack ack -> {
+                writer.begin(version, MessageType.ACK);
+                delta(ack.delta(), writer);
+            }
+            case Message.BadCluster _ -> writer.begin(version, MessageType.BAD_CLUSTER);
         }
-    }
-
-    private static MessageType typeOf(Message message) {
-        if (message instanceof Message.Syn) return MessageType.SYN;
-        if (message instanceof Message.SynAck) return MessageType.SYN_ACK;
-        if (message instanceof Message.Ack) return MessageType.ACK;
-        if (message instanceof Message.BadCluster) return MessageType.BAD_CLUSTER;
-        throw new AssertionError("unhandled message: " + message + "; please report this bug");
     }
 
     private static void digest(Digest digest, ProtocolVersion version, DatagramWriter writer) {

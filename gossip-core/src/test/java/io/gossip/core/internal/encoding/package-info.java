@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/** Tests of the pure Java zstd fallback. */
+/** Tests of the compression of blocks. */
 @NullMarked
 package io.gossip.core.internal.encoding;
 

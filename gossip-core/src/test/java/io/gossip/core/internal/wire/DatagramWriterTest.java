@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.internal.message.Message;
 import io.gossip.core.reconcile.ByteBudget;
 import io.gossip.core.reconcile.Delta;
@@ -97,12 +98,12 @@ class DatagramWriterTest {
         DatagramWriter small = new DatagramWriter(4 + 2 + 64);
         small.begin(ProtocolVersion.V0, MessageType.SYN_ACK);
         assertThat(small.digest(image(0), 0)).isTrue();
-        ByteBudget limitedByDatagram = small.beginDelta(1000);
+        ByteBudget limitedByDatagram = small.beginDelta(1000, () -> Compression.NONE);
         assertThat(limitedByDatagram.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 5))
                 .isTrue();
         assertThat(limitedByDatagram.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 6))
                 .isFalse();
-        ByteBudget limitedByCaller = small.beginDelta(63);
+        ByteBudget limitedByCaller = small.beginDelta(63, () -> Compression.NONE);
         assertThat(limitedByCaller.fitsAlone(new NodeIdentity("n1", 1, GossipAddress.parse("1.2.3.4:5")), 5, 5))
                 .isFalse();
     }

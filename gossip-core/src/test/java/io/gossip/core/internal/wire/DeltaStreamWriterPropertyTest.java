@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.internal.encoding.GossipWireFormat;
 import io.gossip.core.internal.message.Message;
 import io.gossip.core.internal.text.Utf8;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DeltaStreamWriterPropertyTest {
     private static final NodeIdentity N1 = new NodeIdentity("n1", 1, GossipAddress.parse("127.0.0.1:7280"));
@@ -53,8 +56,9 @@ class DeltaStreamWriterPropertyTest {
         DatagramWriter writer = new DatagramWriter(GossipWireFormat.MAX_DATAGRAM_BYTES);
         for (int i = 0; i < 4000; i++) {
             int maxBytes = i % 4 == 0 ? 100 + random.nextInt(65_408) : 100 + random.nextInt(3000);
+            Compression compression = Compression.values()[i % 3];
             writer.begin(ProtocolVersion.V0, MessageType.ACK);
-            Delta taken = offer(writer.beginDelta(maxBytes), messages, random, maxBytes);
+            Delta taken = offer(writer.beginDelta(maxBytes, () -> compression), messages, random, maxBytes);
             writer.endDelta();
 
             int budget = Math.min(maxBytes, GossipWireFormat.MAX_DATAGRAM_BYTES - GossipWireFormat.HEADER_BYTES);
@@ -67,11 +71,12 @@ class DeltaStreamWriterPropertyTest {
         }
     }
 
-    @Test
-    void compressedBlocksFreeSpaceForMoreOperations() {
+    @ParameterizedTest
+    @EnumSource(names = {"ZSTD", "DEFLATE"})
+    void compressedBlocksFreeSpaceForMoreOperations(Compression compression) {
         DatagramWriter writer = new DatagramWriter(GossipWireFormat.MAX_DATAGRAM_BYTES);
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
-        ByteBudget space = writer.beginDelta(GossipWireFormat.MAX_DATAGRAM_BYTES);
+        ByteBudget space = writer.beginDelta(GossipWireFormat.MAX_DATAGRAM_BYTES, () -> compression);
         String value = "always the same text ".repeat(5);
         int version = 1;
         assertThat(space.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, version, EntryStatus.SET), 1, 105))
@@ -84,12 +89,13 @@ class DeltaStreamWriterPropertyTest {
         assertThat(codec.decode(writer.finish())).isInstanceOf(Envelope.class);
     }
 
-    @Test
-    void isCompressedOnlyWhereThatSavesAPacket() {
-        assertThat(ackOf("a".repeat(1_100))).hasSizeBetween(1_100, DeltaBlockWriter.ONE_PACKET_BYTES);
-        assertThat(ackOf("a".repeat(1_100))[4]).isEqualTo((byte) GossipWireFormat.RAW_BLOCK);
-        assertThat(ackOf("a".repeat(1_300))).hasSizeLessThan(150);
-        assertThat(ackOf("a".repeat(1_300))[4]).isEqualTo((byte) GossipWireFormat.ZSTD_BLOCK);
+    @ParameterizedTest
+    @EnumSource(names = {"ZSTD", "DEFLATE"})
+    void isCompressedOnlyWhereThatSavesAPacket(Compression compression) {
+        assertThat(ackOf("a".repeat(1_100), compression)).hasSizeBetween(1_100, DeltaBlockWriter.ONE_PACKET_BYTES);
+        assertThat(ackOf("a".repeat(1_100), compression)[4]).isEqualTo((byte) Compression.NONE.blockType());
+        assertThat(ackOf("a".repeat(1_300), compression)).hasSizeLessThan(150);
+        assertThat(ackOf("a".repeat(1_300), compression)[4]).isEqualTo((byte) compression.blockType());
     }
 
     @Test
@@ -125,10 +131,10 @@ class DeltaStreamWriterPropertyTest {
         assertThat(budget(-5).addNodeWithMaxVersion(HEAD, 1)).isFalse();
     }
 
-    private static byte[] ackOf(String value) {
+    private static byte[] ackOf(String value, Compression compression) {
         DatagramWriter writer = new DatagramWriter(GossipWireFormat.MAX_DATAGRAM_BYTES);
         writer.begin(ProtocolVersion.V0, MessageType.ACK);
-        ByteBudget space = writer.beginDelta(GossipWireFormat.MAX_DATAGRAM_BYTES);
+        ByteBudget space = writer.beginDelta(GossipWireFormat.MAX_DATAGRAM_BYTES, () -> compression);
         space.addNodeWithKeyValue(HEAD, new KeyMutation("k", value, 1, EntryStatus.SET), 1, value.length());
         writer.endDelta();
         return writer.finish();
@@ -136,7 +142,7 @@ class DeltaStreamWriterPropertyTest {
 
     private static ByteBudget budget(int bytes) {
         DeltaBlockWriter stream = new DeltaBlockWriter();
-        stream.begin(new byte[Math.max(0, bytes) + BlockStreamWriter.SLACK_BYTES], 0, bytes);
+        stream.begin(new byte[Math.max(0, bytes) + BlockStreamWriter.SLACK_BYTES], 0, bytes, () -> Compression.NONE);
         return stream;
     }
 

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.zip.Deflater;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,9 +102,10 @@ class HostileDatagramTest {
         }
     }
 
-    @Test
-    void stopsDecompressionBombAtTheContentLimit() {
-        byte[] block = block(1, Zstd.compress(new byte[65_535]));
+    @ParameterizedTest
+    @ValueSource(ints = {1, 128})
+    void stopsDecompressionBombAtTheContentLimit(int type) {
+        byte[] block = block(type, payload(type, new byte[65_535]));
         ByteArrayOutputStream bomb = new ByteArrayOutputStream();
         bomb.writeBytes(HexFormat.of().parseHex(ACK_V0));
         while (bomb.size() + block.length < 65_507) {
@@ -119,11 +121,11 @@ class HostileDatagramTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 128})
     void allowsContentUpToTheLimitAndNotAByteMore(int type) {
         // 36 bytes of content: a Node op.
         byte[] content = HexFormat.of().parseHex("0002006e310100000000000000047f000001701c" + "00".repeat(16));
-        byte[] datagram = ack(block(type, type == 1 ? Zstd.compress(content) : content));
+        byte[] datagram = ack(block(type, payload(type, content)));
         assertThat(new MessageCodec(content.length, new IdentityTable()).decode(datagram))
                 .isInstanceOf(Envelope.class);
         assertThat(error(new MessageCodec(content.length - 1, new IdentityTable()).decode(datagram)))
@@ -200,6 +202,28 @@ class HostileDatagramTest {
         // A max version before any node, then an unknown op.
         byte[] content = HexFormat.of().parseHex("02" + "0100000000000000" + "07");
         assertThat(error(codec.decode(ack(block(2, content))))).isEqualTo(DecodeError.BAD_OP);
+    }
+
+    @Test
+    void rejectsAnInvalidDeflateBlock() {
+        assertThat(error(codec.decode(ack(block(128, new byte[] {7}))))).isEqualTo(DecodeError.BAD_DEFLATE);
+    }
+
+    private static byte[] payload(int type, byte[] content) {
+        return switch (type) {
+            case 1 -> Zstd.compress(content);
+            case 128 -> deflate(content);
+            default -> content;
+        };
+    }
+
+    private static byte[] deflate(byte[] content) {
+        try (Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true)) {
+            byte[] target = new byte[content.length];
+            deflater.setInput(content);
+            deflater.finish();
+            return Arrays.copyOf(target, deflater.deflate(target));
+        }
     }
 
     private static DecodeError error(Decoded decoded) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.simulator.internal.study;
 
+import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.internal.wire.DatagramWriter;
 import io.gossip.core.internal.wire.MessageType;
 import io.gossip.core.reconcile.Bucket;
@@ -210,7 +211,7 @@ final class ModelledPeerExchange {
     }
 
     private byte[] endWithDelta() {
-        ByteBudget budget = writer.beginDelta(DATAGRAM_BYTES);
+        ByteBudget budget = writer.beginDelta(DATAGRAM_BYTES, () -> Compression.ZSTD);
         for (Map.Entry<Integer, Long> stale : peerVersions.entrySet()) {
             if (!addEntries(stale.getKey(), stale.getValue(), budget)) {
                 break;

@@ -178,6 +178,10 @@ public final class NodeActivityLogger {
         if (error == DecodeError.STREAM_TOO_LARGE) {
             return "If the sender is a member, raise max-stream-bytes here, or the heap from which its default is derived";
         }
+        if (error == DecodeError.ZSTD_UNAVAILABLE) {
+            return "Beside Rust members or members of 0.10.0, keep io.airlift:aircompressor among the dependencies,"
+                    + " and start the JVM with --sun-misc-unsafe-memory-access=allow";
+        }
         return error == DecodeError.BAD_MAGIC
                 ? "If the sender is a member, give both the same secret file; otherwise stop it from sending to this port"
                 : "The member keeps running. If this repeats, check which program sends from that address";

@@ -13,7 +13,6 @@ import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Copies;
 import io.gossip.core.internal.table.MemberTable;
-import io.gossip.core.internal.wire.ZstdAvailability;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.PlainDatagrams;
@@ -167,7 +166,6 @@ public final class NodeStarter {
     }
 
     public Future<RunningNode> run() {
-        ZstdAvailability.requireAvailable();
         NodeAddressSelector.check(options);
         NodeSettings.of(options).checkPlaintextPolicy();
         NodeSettings.of(options).checkDurability();
@@ -435,11 +433,6 @@ public final class NodeStarter {
         if (keyring != null) {
             keyring.setSnapshotSource(() -> node.withState(ClusterAccess::snapshot));
         }
-        ZstdAvailability.nativeFailure()
-                .ifPresent(reason -> logger.log(
-                        Level.INFO,
-                        "Using the slower Java implementation of zstd, because the native one cannot be loaded: "
-                                + reason));
         runtime.begin(addressHints.isClusterManager());
         if (port != null && !options.isLifeLine()) { // otherwise the crash detector announces it
             driver.announce(ReservedKeys.PEER_PORT, Integer.toString(port.number()));

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.encoding;
 
+import static io.gossip.core.internal.encoding.Zstd.BLOCK_BOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
+import com.github.luben.zstd.ZstdException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -12,11 +14,11 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Compares the fallback with the native library, which is also what Rust members use. */
-class PureJavaZstdTest {
+/** Compares the codec with the reference implementation, which is also what Rust members use. */
+class ZstdFramesTest {
     private final long seed = Long.getLong("gossip.randomSeed", 1);
     private final Random random = new Random(seed);
-    private final PureJavaZstd java = new PureJavaZstd();
+    private final ZstdFrames java = new ZstdFrames();
     private final byte[] content = new byte[GossipWireFormat.MAX_BLOCK_BYTES];
 
     /** Returns up to one block of text, zeros and random bytes. Half of the results are short. */
@@ -36,13 +38,13 @@ class PureJavaZstdTest {
     }
 
     private int decompress(byte[] payload) {
-        return java.decompress(payload, 0, payload.length, content);
+        return java.decompress(payload, 0, payload.length, content, 0);
     }
 
     @Test
     void eachImplementationReadsWhatTheOtherWrites() {
-        assertThat(ZstdCompressor.BLOCK_BOUND).isEqualTo(Zstd.compressBound(GossipWireFormat.BLOCK_BYTES));
-        byte[] target = new byte[3 + ZstdCompressor.BLOCK_BOUND];
+        assertThat(BLOCK_BOUND).isEqualTo(Zstd.compressBound(GossipWireFormat.BLOCK_BYTES));
+        byte[] target = new byte[3 + BLOCK_BOUND];
         for (int i = 0; i < 500; i++) {
             byte[] block = block();
             byte[] ours = Arrays.copyOfRange(target, 3, 3 + java.compress(block, 0, block.length, target, 3));
@@ -72,16 +74,24 @@ class PureJavaZstdTest {
     @Test
     void rejectsTruncatedAndOversizedFrames() {
         assertThat(decompress(Zstd.compress(new byte[content.length]))).isEqualTo(content.length);
-        assertThat(decompress(Zstd.compress(new byte[content.length + 1]))).isEqualTo(ZstdDecompressor.BAD);
+        assertThat(decompress(Zstd.compress(new byte[content.length + 1]))).isEqualTo(-1);
         byte[] frame = Zstd.compress(block());
         for (int length = 1; length < frame.length; length++) {
-            assertThat(java.decompress(frame, 0, length, content)).isEqualTo(ZstdDecompressor.BAD);
+            assertThat(java.decompress(frame, 0, length, content, 0)).isEqualTo(-1);
+        }
+    }
+
+    private static boolean isReadByReference(byte[] frame, byte[] content) {
+        try {
+            return Zstd.decompress(content, frame) >= 0;
+        } catch (ZstdException rejected) {
+            return false;
         }
     }
 
     @Test
     void damagedFramesNeverThrowAndAgreeWhereBothAcceptThem() {
-        ZstdDecompressor reference = ZstdDecompressor.ofThread();
+        byte[] reference = new byte[content.length];
         int accepted = 0;
         for (int i = 0; i < Integer.getInteger("gossip.zstd.frames", 200); i++) {
             byte[] frame = Zstd.compress(block());
@@ -90,9 +100,9 @@ class PureJavaZstdTest {
                 damaged[random.nextInt(Math.min(frame.length, random.nextBoolean() ? 40 : frame.length))] =
                         (byte) random.nextInt();
                 int length = decompress(damaged);
-                if (length >= 0 && reference.decompress(damaged, 0, damaged.length) >= 0) {
+                if (length >= 0 && isReadByReference(damaged, reference)) {
                     accepted++;
-                    assertThat(Arrays.equals(content, 0, length, reference.content(), 0, length))
+                    assertThat(Arrays.equals(content, 0, length, reference, 0, length))
                             .as("seed %d", seed)
                             .isTrue();
                 }

@@ -1,21 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.encoding;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import io.airlift.compress.zstd.ZstdCompressor;
+import io.airlift.compress.zstd.ZstdDecompressor;
 
 /**
- * A pure Java zstd implementation, based on aircompressor, for JVMs that cannot load the native library. aircompressor
- * neither skips skippable frames nor checks a frame's content size, so this class splits the payload into frames itself
- * (RFC 8878, section 3.1).
- *
- * <p>It calls aircompressor through method handles, because that jar declares no module name and this module therefore
- * cannot require it.
+ * Adapts aircompressor's zstd codec to the blocks of the protocol. aircompressor neither skips skippable frames nor
+ * checks a frame's content size, so this class splits the payload into frames itself (RFC 8878, section 3.1).
  *
  * <p><b>Threads:</b> not thread-safe.
  */
-final class PureJavaZstd {
+final class ZstdFrames {
+    private static final int FRAME_MAGIC = 0xfd2fb528;
+    private static final int SKIPPABLE_MAGIC = 0x184d2a50; // the low four bits may have any value
     private static final int DESCRIPTOR_OFFSET = Integer.BYTES;
     private static final int SINGLE_SEGMENT = 0x20;
     private static final int RESERVED = 0x08;
@@ -27,68 +24,44 @@ final class PureJavaZstd {
     /** The offset that is added to a two-byte content size. */
     private static final int TWO_BYTE_SIZE_OFFSET = 256;
 
-    private final MethodHandle compress = method("ZstdCompressor", "compress");
-    private final MethodHandle decompress = method("ZstdDecompressor", "decompress");
+    private final ZstdCompressor compressor = new ZstdCompressor();
+    private final ZstdDecompressor decompressor = new ZstdDecompressor();
 
-    private static MethodHandle method(String className, String name) {
-        MethodType type = MethodType.methodType(
-                int.class, byte[].class, int.class, int.class, byte[].class, int.class, int.class);
-        try {
-            Class<?> owner = Class.forName("io.airlift.compress.zstd." + className);
-            return MethodHandles.publicLookup()
-                    .findVirtual(owner, name, type)
-                    .bindTo(owner.getConstructor().newInstance());
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError(
-                    "Cannot load native zstd ("
-                            + ZstdImplementationSelector.nativeFailure().orElse("")
-                            + "), and the fallback io.airlift:aircompressor is missing. Add that jar, or set"
-                            + " -Djava.io.tmpdir to a directory that is writable and not mounted noexec.",
-                    e);
-        }
-    }
-
-    private static int call(
-            MethodHandle method, byte[] source, int from, int length, byte[] target, int at, int capacity) {
-        try {
-            return (int) method.invokeExact(source, from, length, target, at, capacity);
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new AssertionError("the method declares no checked exception", e);
-        }
-    }
-
-    /** See {@link ZstdCompressor#compress}. */
+    /** See {@link Zstd#compress}. */
     int compress(byte[] source, int from, int length, byte[] target, int at) {
-        int written = call(compress, source, from, length, target, at, ZstdCompressor.BLOCK_BOUND);
+        int written = compressor.compress(source, from, length, target, at, Zstd.BLOCK_BOUND);
         // The library always appends a checksum, which the protocol does not use.
         target[at + DESCRIPTOR_OFFSET] &= (byte) ~HAS_CHECKSUM;
         return written - CHECKSUM_BYTES;
     }
 
-    /** See {@link ZstdDecompressor#decompress}. */
-    int decompress(byte[] source, int from, int length, byte[] content) {
+    /** See {@link Zstd#decompress}. */
+    int decompress(byte[] source, int from, int length, byte[] target, int at) {
         Cursor cursor = new Cursor(source, from, from + length);
         int written = 0;
         try {
             while (cursor.at < cursor.end) {
                 int start = cursor.at;
                 int magic = (int) cursor.read(Integer.BYTES);
-                if (ZstdDecompressor.isSkippable(magic)) {
+                if ((magic & ~0xf) == SKIPPABLE_MAGIC) {
                     cursor.skip(cursor.read(Integer.BYTES));
                     continue;
                 }
-                require(magic == ZstdDecompressor.FRAME_MAGIC);
+                require(magic == FRAME_MAGIC);
                 long declared = skipFrame(cursor);
-                int added =
-                        call(decompress, source, start, cursor.at - start, content, written, content.length - written);
+                int added = decompressor.decompress(
+                        source,
+                        start,
+                        cursor.at - start,
+                        target,
+                        at + written,
+                        GossipWireFormat.MAX_BLOCK_BYTES - written);
                 require(declared == added || declared == -1);
                 written += added;
             }
             return written;
         } catch (RuntimeException malformed) { // the library throws several kinds
-            return ZstdDecompressor.BAD;
+            return -1;
         }
     }
 
