@@ -30,6 +30,10 @@ jobs:
           java-version: 25
           cache: maven
 
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+
       - run: .ci/release/site
 
       - uses: actions/upload-pages-artifact@v4
