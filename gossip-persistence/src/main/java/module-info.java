@@ -2,7 +2,7 @@
 /** A file-based store that keeps a member's keys and peers across restarts. */
 module io.gossip.persistence {
     requires transitive io.gossip.transport;
-    requires com.fasterxml.jackson.core;
+    requires tools.jackson.core;
 
     exports io.gossip.persistence;
 

@@ -4,13 +4,13 @@ module io.gossip.web {
     requires transitive io.gossip.eventbus;
     requires transitive io.vertx.auth.common;
     requires transitive io.vertx.web;
-    requires com.fasterxml.jackson.core;
     requires io.gossip.common;
     requires io.netty.buffer;
     requires io.netty.codec;
     requires io.netty.codec.http;
     requires io.netty.common;
     requires jdk.management;
+    requires tools.jackson.core;
     requires static micrometer.core;
     requires static micrometer.registry.prometheus;
 

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.persistence.internal;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.gossip.config.internal.text.JsonValueReader;
 import io.gossip.transport.store.MemberRecord;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.jackson.JacksonCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Encodes a record as one line of text: the CRC-32C of its JSON in eight hexadecimal digits, a space, the JSON and a
@@ -61,9 +61,10 @@ final class RecordLineCodec {
                 return Optional.empty();
             }
             String json = new String(line, JSON_OFFSET, line.length - JSON_OFFSET, StandardCharsets.UTF_8);
-            Object read = JacksonCodec.fromParser(JSON.createParser(json), Object.class);
-            return Optional.of(MemberRecordJsonCodec.read((JsonObject) read));
-        } catch (IOException | RuntimeException e) { // any parse failure means that the line is damaged
+            return JsonValueReader.read(JSON, json) instanceof JsonObject object
+                    ? Optional.of(MemberRecordJsonCodec.read(object))
+                    : Optional.empty();
+        } catch (RuntimeException e) { // any parse failure means that the line is damaged
             return Optional.empty();
         }
     }

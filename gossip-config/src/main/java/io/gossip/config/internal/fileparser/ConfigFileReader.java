@@ -33,9 +33,9 @@ public final class ConfigFileReader {
         Parser parser;
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {
             // A lambda, so that a missing YAML library fails inside the try block below.
-            parser = (text, content) -> YamlFileParser.read(text, content);
+            parser = (text, content) -> YamlTokens.read(text, content);
         } else if (name.endsWith(".json")) {
-            parser = JsonYamlFileParser::json;
+            parser = JsonTokens::read;
         } else if (name.endsWith(".properties")) {
             parser = PropertiesFileParser::read;
         } else {
@@ -49,8 +49,8 @@ public final class ConfigFileReader {
         } catch (LinkageError missingLibrary) {
             return failed(
                     file,
-                    "the YAML library is missing; add com.fasterxml.jackson.dataformat:jackson-dataformat-yaml to the class"
-                            + " path, or use a JSON or properties file");
+                    "the YAML library is missing; add org.yaml:snakeyaml to the dependencies (on the module path, also"
+                            + " require org.yaml.snakeyaml), or use a JSON or properties file");
         } catch (CharacterCodingException notUtf8) {
             return failed(file, "the file is not valid UTF-8; save it in that encoding");
         }

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.fileparser;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.reader.ReaderException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /**
  * A YAML or JSON syntax error, with advice on how to fix it. The parsers' own messages describe their internal state,
@@ -22,18 +22,24 @@ import org.yaml.snakeyaml.reader.ReaderException;
 record SyntaxErrorAdvice(int line, int column, String advice) {
     private static final String RESERVED_INDICATORS = "@`%|>&*!";
 
-    static SyntaxErrorAdvice inYaml(String text, JsonProcessingException malformed) {
-        if (malformed.getCause() instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
-            return at(text, marked.getProblemMark(), marked.getContextMark());
-        }
-        if (malformed.getCause() instanceof ReaderException unreadable) {
-            return forbiddenCharacter(text, unreadable);
-        }
-        return at(malformed, "a key must be plain text; write one KEY: VALUE per line, and quote IPv6 addresses");
+    void report(String syntax, ParsedConfigFileBuilder content) {
+        content.error(line, column, "invalid " + syntax + ": " + advice);
+        content.markIncomplete();
     }
 
-    static SyntaxErrorAdvice inJson(String text, JsonProcessingException malformed) {
-        if (malformed instanceof JsonEOFException) {
+    /** The mark {@code reached} is the position of an error that has none of its own. */
+    static SyntaxErrorAdvice inYaml(String text, RuntimeException malformed, Mark reached) {
+        if (malformed instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
+            return at(text, marked.getProblemMark(), marked.getContextMark());
+        }
+        if (malformed instanceof ReaderException unreadable) {
+            return forbiddenCharacter(text, unreadable);
+        }
+        return errorAt(reached, "a key must be plain text; write one KEY: VALUE per line, and quote IPv6 addresses");
+    }
+
+    static SyntaxErrorAdvice inJson(JacksonException malformed) {
+        if (malformed instanceof UnexpectedEndOfInputException) {
             return at(malformed, "unexpected end of file; add the missing quote, ']' or '}'");
         }
         return at(
@@ -42,8 +48,8 @@ record SyntaxErrorAdvice(int line, int column, String advice) {
                         + " comments and trailing commas");
     }
 
-    private static SyntaxErrorAdvice at(JsonProcessingException malformed, String advice) {
-        JsonLocation at = malformed.getLocation();
+    private static SyntaxErrorAdvice at(JacksonException malformed, String advice) {
+        TokenStreamLocation at = malformed.getLocation();
         return at == null
                 ? new SyntaxErrorAdvice(1, 1, advice)
                 : new SyntaxErrorAdvice(Math.max(1, at.getLineNr()), Math.max(1, at.getColumnNr()), advice);

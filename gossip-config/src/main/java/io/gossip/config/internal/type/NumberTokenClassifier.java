@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.config.internal.type;
 
-import com.fasterxml.jackson.core.JsonToken;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
+import tools.jackson.core.JsonToken;
 
 /** Decides which YAML and JSON tokens count as numbers. */
 final class NumberTokenClassifier {

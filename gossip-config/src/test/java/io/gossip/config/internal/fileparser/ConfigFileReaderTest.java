@@ -199,6 +199,26 @@ final class ConfigFileReaderTest {
     }
 
     @Test
+    void readsTheYamlFormsOfNumbersAndBooleans() throws IOException {
+        assertThat(values(read("a.yaml", "limit: 65_536\nphi: !!float '7.5'\nstrict: True\nmode: 12:30")))
+                .containsEntry("limit", List.of("65536"))
+                .containsEntry("phi", List.of("7.5"))
+                .containsEntry("strict", List.of("True"))
+                .containsEntry("mode", List.of("12:30"));
+    }
+
+    @Test
+    void continuesAfterTheNestedValueOfAnUnknownKey() throws IOException {
+        String text = "{\"other\": {\"a\": [{\"b\": []}], \"phi\": 1},\n\"phi\": true}";
+
+        assertThat(List.of(errors("a.yaml", text), errors("a.json", text)))
+                .allSatisfy(errors -> assertThat(errors)
+                        .satisfiesExactly(
+                                error -> assertThat(error).contains(":1: unknown key 'other'"),
+                                error -> assertThat(error).contains(":2: phi: expected a number")));
+    }
+
+    @Test
     void acceptsStandardTagsAndQuotedExclamationMarks() throws IOException {
         assertThat(content("a.yaml", "mode: !!str slow\nset: {a: '!b'}").warnings())
                 .isEmpty();
@@ -221,6 +241,7 @@ final class ConfigFileReaderTest {
                 a.yaml | phi: 8~mode: §            | 2:7: invalid YAML: the character U+0001 is not allowed
                 a.yaml | {{ phi: 8 }}           | 1:3: invalid YAML: a key must be plain text
                 a.yaml | [phi]: 8               | 1:2: invalid YAML: a key must be plain text
+                a.yaml | phi: &x 8~*x : 9       | 2:3: invalid YAML: a key must be plain text
                 a.yaml | phi: }                 | 1:6: invalid YAML: check this line and the lines above
                 a.json | {"phi": 8,}            | 1:11: invalid JSON: put names and strings in double quotes
                 a.json | {phi: 8}               | 1:2: invalid JSON: put names and strings in double quotes

@@ -113,7 +113,7 @@ final class ChitchatStateRenderer {
             json.writeStartObject();
             Utf8JsonWriter.text(json, "value", entry.value());
             Utf8JsonWriter.unsigned(json, "version", entry.version());
-            json.writeStringField("status", StatusName.of(entry.status()));
+            json.writeStringProperty("status", StatusName.of(entry.status()));
             json.writeEndObject();
         });
     }

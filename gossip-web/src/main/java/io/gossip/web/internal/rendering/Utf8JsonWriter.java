@@ -1,41 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.rendering;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.gossip.core.internal.text.Utf8;
 import io.vertx.core.json.Json;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.JsonRecyclerPools;
 
 /** Encodes JSON directly to UTF-8 bytes. */
 public final class Utf8JsonWriter {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .recyclerPool(JsonRecyclerPools.threadLocalPool()) // cheaper than the shared default
+            .rootValueSeparator("")
+            .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .build();
 
     private Utf8JsonWriter() {}
-
-    /** Runs a generator on an in-memory stream, where I/O cannot fail. */
-    public static void write(OutputStream target, JsonWriter writer) {
-        try (JsonGenerator json = FACTORY.createGenerator(target)) {
-            writer.writeTo(json);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-    }
 
     /** Encodes a part of an array or object, with a comma before each element. */
     public static <T> SharedResponseChunks elements(List<T> elements, ElementWriter<T> writer) {
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
-        write(target, json -> {
-            json.setRootValueSeparator(null);
+        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), target)) {
             for (T element : elements) {
                 json.writeRaw(',');
                 writer.write(json, element);
             }
-        });
+        }
         return target.finishPart();
     }
 
@@ -55,23 +49,22 @@ public final class Utf8JsonWriter {
     }
 
     /** Writes an entry as {@code {"key","value","version","status"}}. */
-    public static void entry(JsonGenerator json, String key, String value, long version, String status)
-            throws IOException {
+    public static void entry(JsonGenerator json, String key, String value, long version, String status) {
         json.writeStartObject();
         text(json, "key", key);
         text(json, "value", value);
         unsigned(json, "version", version);
-        json.writeStringField("status", status);
+        json.writeStringProperty("status", status);
         json.writeEndObject();
     }
 
-    public static void unsigned(JsonGenerator json, String field, long value) throws IOException {
-        json.writeFieldName(field);
+    public static void unsigned(JsonGenerator json, String field, long value) {
+        json.writeName(field);
         json.writeNumber(Long.toUnsignedString(value));
     }
 
-    public static void text(JsonGenerator json, String field, String value) throws IOException {
-        json.writeFieldName(wellFormed(field));
+    public static void text(JsonGenerator json, String field, String value) {
+        json.writeName(wellFormed(field));
         json.writeString(wellFormed(value));
     }
 
@@ -90,11 +83,6 @@ public final class Utf8JsonWriter {
 
     /** A function that writes one element to a generator. */
     public interface ElementWriter<T> {
-        void write(JsonGenerator json, T element) throws IOException;
-    }
-
-    /** A function that writes JSON to a generator. */
-    public interface JsonWriter {
-        void writeTo(JsonGenerator json) throws IOException;
+        void write(JsonGenerator json, T element);
     }
 }

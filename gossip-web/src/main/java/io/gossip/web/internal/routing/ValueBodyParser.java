@@ -1,21 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.routing;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadFeature;
+import io.gossip.config.internal.text.JsonValueReader;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.jackson.JacksonCodec;
 import io.vertx.ext.web.MIMEHeader;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 
 /** Parses a request body, in plain text or JSON, as the value to write. */
 public final class ValueBodyParser {
@@ -113,8 +112,8 @@ public final class ValueBodyParser {
     private static @Nullable Object decoded(String text) {
         try {
             String unmarked = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-            return JacksonCodec.fromParser(STRICT.createParser(unmarked), Object.class);
-        } catch (DecodeException | IOException malformed) {
+            return JsonValueReader.read(STRICT, unmarked);
+        } catch (DecodeException malformed) {
             return null;
         }
     }
