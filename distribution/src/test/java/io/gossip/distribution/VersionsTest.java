@@ -60,13 +60,27 @@ class VersionsTest {
     }
 
     @Test
-    void theDocsNameTheWebClientOfThisBuild() {
-        String version = found("<vertx.version>([^<]+)<", SourceTree.read(SourceTree.path("pom.xml")))
-                .get(0);
-        assertThat(List.of("README.md", "docs/guides/service-discovery.md"))
-                .allSatisfy(
-                        page -> assertThat(found("vertx-web-client:([^`]+)`", SourceTree.read(SourceTree.path(page))))
-                                .containsExactly(version));
+    void theDocsNameTheVertxOfThisBuild() {
+        String parent = SourceTree.read(SourceTree.path("pom.xml"));
+        assertThat(List.of(
+                        "README.md",
+                        "docs/getting-started/starting.md",
+                        "docs/guides/service-discovery.md",
+                        "docs/guides/sessions-and-maps.md",
+                        "docs/operations/monitoring.md"))
+                .allSatisfy(page -> assertThat(found(
+                                "io.vertx:vertx-(?!core)[a-z-]+:([0-9.]+)", SourceTree.read(SourceTree.path(page))))
+                        .containsOnly(found("<vertx.version>([^<]+)<", parent).getFirst()));
+        assertThat(List.of(
+                        "README.md",
+                        "docs/getting-started/embedding.md",
+                        "docs/guides/clustered-event-bus.md",
+                        "docs/guides/verticles.md"))
+                .allSatisfy(page -> assertThat(found(
+                                "vertx-core(?:[: ]|</artifactId>\\s*<version>)([0-9.]+)",
+                                SourceTree.read(SourceTree.path(page))))
+                        .containsOnly(
+                                found("<vertx-core.version>([^<]+)<", parent).getFirst()));
     }
 
     /** They are projects of their own, so that users can copy them. */
@@ -84,6 +98,9 @@ class VersionsTest {
                         "<shade-plugin.version>([^<]+)<"))
                 .allSatisfy(property -> assertThat(found(property, launcher))
                         .containsExactly(found(property, parent).get(0)));
+        assertThat(List.of("<vertx-core.version>([^<]+)<", "<netty.version>([^<]+)<"))
+                .allSatisfy(property -> assertThat(found(property, spring))
+                        .containsExactly(found(property, parent).getFirst()));
     }
 
     @Test
