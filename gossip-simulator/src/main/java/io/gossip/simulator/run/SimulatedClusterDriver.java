@@ -431,18 +431,25 @@ final class SimulatedClusterDriver {
         NodeIdentity self = member.identity();
         for (int i = 0; i < effects.size(); i++) {
             Effect effect = effects.get(i);
-            if (effect instanceof Effect.Send send) {
-                invariants.sent(self, send);
-                recent.add(member.number, send.datagram());
-                send(member, send.target(), send.datagram());
-            } else if (effect instanceof Effect.WakeLater later) {
-                plan(nowNanos + member.clock.trueDelay(later.delayNanos()), Kind.PUSH, member, member.run);
-            } else if (effect instanceof Effect.KnowledgeSettled settled) {
-                invariants.settled(settled);
-            } else if (effect instanceof Effect.Changed changed) {
-                invariants.changed(member.number, self, changed.event());
-                statistics.changed(member, changed.event(), nowNanos, this);
-                rolloutEvents.changed(self, changed.event());
+            switch (effect) {
+                case Effect.Send send -> {
+                    invariants.sent(self, send);
+                    recent.add(member.number, send.datagram());
+                    send(member, send.target(), send.datagram());
+                }
+                case Effect.WakeLater later ->
+                    plan(nowNanos + member.clock.trueDelay(later.delayNanos()), Kind.PUSH, member, member.run);
+                case Effect.KnowledgeSettled settled -> invariants.settled(settled);
+                case Effect.Changed changed -> {
+                    invariants.changed(member.number, self, changed.event());
+                    statistics.changed(member, changed.event(), nowNanos, this);
+                    rolloutEvents.changed(self, changed.event());
+                }
+                case Effect.Tunnel _,
+                        Effect.LiveNodesChanged _,
+                        Effect.CatchUpSuggested _,
+                        Effect.Refused _,
+                        Effect.Notice _ -> {}
             }
         }
         invariants.stepped(member.number, member.engine().config(), member.clock.localNanos(nowNanos), effects);

@@ -74,106 +74,86 @@ final class ScenarioPrinter {
     }
 
     private static String of(NetworkSettings.Change change) {
-        if (change instanceof NetworkSettings.Change.ToLoss to) {
-            return "loss " + of(to.loss());
-        } else if (change instanceof NetworkSettings.Change.ToLatency to) {
-            return "latency " + of(to.latency());
-        } else if (change instanceof NetworkSettings.Change.ToDuplicate to) {
-            return "duplicate " + QuantityFormat.text(to.share());
-        } else if (change instanceof NetworkSettings.Change.ToReorder to) {
-            return "reorder " + QuantityFormat.text(to.share()) + " by " + QuantityFormat.text(to.delay());
-        } else if (change instanceof NetworkSettings.Change.ToDatagramLimit to) {
-            return "datagram-limit " + to.bytes();
-        }
-        throw new AssertionError("unhandled change: " + change + "; please report this bug");
+        return switch (change) {
+            case NetworkSettings.Change.ToLoss to -> "loss " + of(to.loss());
+            case NetworkSettings.Change.ToLatency to -> "latency " + of(to.latency());
+            case NetworkSettings.Change.ToDuplicate to -> "duplicate " + QuantityFormat.text(to.share());
+            case NetworkSettings.Change.ToReorder to ->
+                "reorder " + QuantityFormat.text(to.share()) + " by " + QuantityFormat.text(to.delay());
+            case NetworkSettings.Change.ToDatagramLimit to -> "datagram-limit " + to.bytes();
+        };
     }
 
     private static String of(NetworkSettings.Loss loss) {
-        if (loss instanceof NetworkSettings.Loss.Uniform uniform) {
-            return QuantityFormat.text(uniform.share());
-        } else if (loss instanceof NetworkSettings.Loss.Burst burst) {
-            return "burst " + QuantityFormat.text(burst.enter()) + " " + QuantityFormat.text(burst.leave()) + " "
-                    + QuantityFormat.text(burst.within());
-        } else if (loss instanceof NetworkSettings.Loss.PerFragment perFragment) {
-            return "per-fragment " + QuantityFormat.text(perFragment.share()) + " mtu " + perFragment.mtu();
-        }
-        throw new AssertionError("unhandled loss: " + loss + "; please report this bug");
+        return switch (loss) {
+            case NetworkSettings.Loss.Uniform uniform -> QuantityFormat.text(uniform.share());
+            case NetworkSettings.Loss.Burst burst ->
+                "burst " + QuantityFormat.text(burst.enter()) + " " + QuantityFormat.text(burst.leave()) + " "
+                        + QuantityFormat.text(burst.within());
+            case NetworkSettings.Loss.PerFragment perFragment ->
+                "per-fragment " + QuantityFormat.text(perFragment.share()) + " mtu " + perFragment.mtu();
+        };
     }
 
     private static String of(NetworkSettings.Latency latency) {
-        if (latency instanceof NetworkSettings.Latency.Constant constant) {
-            return QuantityFormat.text(constant.delay());
-        } else if (latency instanceof NetworkSettings.Latency.Uniform uniform) {
-            return QuantityFormat.text(uniform.least()) + ".." + QuantityFormat.text(uniform.most());
-        } else if (latency instanceof NetworkSettings.Latency.LogNormal log) {
-            return "log-normal " + QuantityFormat.text(log.median()) + " " + QuantityFormat.number(log.sigma());
-        }
-        throw new AssertionError("unhandled latency: " + latency + "; please report this bug");
+        return switch (latency) {
+            case NetworkSettings.Latency.Constant constant -> QuantityFormat.text(constant.delay());
+            case NetworkSettings.Latency.Uniform uniform ->
+                QuantityFormat.text(uniform.least()) + ".." + QuantityFormat.text(uniform.most());
+            case NetworkSettings.Latency.LogNormal log ->
+                "log-normal " + QuantityFormat.text(log.median()) + " " + QuantityFormat.number(log.sigma());
+        };
     }
 
     static String of(Action action) {
-        if (action instanceof Action.Write a) {
-            return (a.limited() ? "write-ttl " : "write ") + a.who() + " " + a.key() + " " + a.value();
-        }
-        if (action instanceof Action.Delete a) return "delete " + a.who() + " " + a.key();
-        if (action instanceof Action.Writes a) {
-            return "writes " + QuantityFormat.rate(a.perSecond()) + " for " + QuantityFormat.text(a.forHow()) + " keys "
-                    + a.keys();
-        }
-        if (action instanceof Action.Await a) return "await " + a.who() + " for " + QuantityFormat.text(a.forHow());
-        if (action instanceof Action.Network a) return "network " + of(a.change());
-        if (action instanceof Action.Partition a) {
-            return "partition " + a.groups().stream().map(MemberSet::toString).collect(Collectors.joining(" | "));
-        }
-        if (action instanceof Action.Link a) {
-            return "link " + a.from() + " -> " + a.to() + " loss " + QuantityFormat.text(a.loss());
-        }
-        if (action instanceof Action.Heal) return "heal";
-        return ofMembers(action);
-    }
-
-    private static String ofMembers(Action action) {
-        if (action instanceof Action.Crash a) return "crash " + a.who();
-        if (action instanceof Action.Restart a) return "restart " + a.who() + (a.sameGeneration() ? " same" : " new");
-        if (action instanceof Action.Leave a) return "leave " + a.who();
-        if (action instanceof Action.Pause a) return "pause " + a.who() + " for " + QuantityFormat.text(a.forHow());
-        if (action instanceof Action.Drift a) return "drift " + a.who() + " by " + QuantityFormat.number(a.factor());
-        if (action instanceof Action.Jump a) return "jump " + a.who() + " by " + QuantityFormat.text(a.by());
-        if (action instanceof Action.WallJump a) return "wall-jump " + a.who() + " by " + QuantityFormat.text(a.by());
-        if (action instanceof Action.Slow a) {
-            return a.perSecond() == 0
-                    ? "fast " + a.who()
-                    : "slow " + a.who() + " to " + QuantityFormat.rate(a.perSecond()) + " queue " + a.queue();
-        }
-        if (action instanceof Action.Forget a) return "forget " + a.who();
-        if (action instanceof Action.Churn a) {
-            return "churn " + QuantityFormat.rate(a.perSecond()) + " for " + QuantityFormat.text(a.forHow())
-                    + " sparing " + a.spared();
-        }
-        if (action instanceof Action.Hostile a) {
-            return "hostile " + a.kind().word() + " " + QuantityFormat.rate(a.perSecond()) + " for "
-                    + QuantityFormat.text(a.forHow());
-        }
-        throw new AssertionError("unhandled action: " + action + "; please report this bug");
+        return switch (action) {
+            case Action.Write a -> (a.limited() ? "write-ttl " : "write ") + a.who() + " " + a.key() + " " + a.value();
+            case Action.Delete a -> "delete " + a.who() + " " + a.key();
+            case Action.Writes a ->
+                "writes " + QuantityFormat.rate(a.perSecond()) + " for " + QuantityFormat.text(a.forHow()) + " keys "
+                        + a.keys();
+            case Action.Await a -> "await " + a.who() + " for " + QuantityFormat.text(a.forHow());
+            case Action.Network a -> "network " + of(a.change());
+            case Action.Partition a ->
+                "partition " + a.groups().stream().map(MemberSet::toString).collect(Collectors.joining(" | "));
+            case Action.Link a -> "link " + a.from() + " -> " + a.to() + " loss " + QuantityFormat.text(a.loss());
+            case Action.Heal _ -> "heal";
+            case Action.Crash a -> "crash " + a.who();
+            case Action.Restart a -> "restart " + a.who() + (a.sameGeneration() ? " same" : " new");
+            case Action.Leave a -> "leave " + a.who();
+            case Action.Pause a -> "pause " + a.who() + " for " + QuantityFormat.text(a.forHow());
+            case Action.Drift a -> "drift " + a.who() + " by " + QuantityFormat.number(a.factor());
+            case Action.Jump a -> "jump " + a.who() + " by " + QuantityFormat.text(a.by());
+            case Action.WallJump a -> "wall-jump " + a.who() + " by " + QuantityFormat.text(a.by());
+            case Action.Slow a ->
+                a.perSecond() == 0
+                        ? "fast " + a.who()
+                        : "slow " + a.who() + " to " + QuantityFormat.rate(a.perSecond()) + " queue " + a.queue();
+            case Action.Forget a -> "forget " + a.who();
+            case Action.Churn a ->
+                "churn " + QuantityFormat.rate(a.perSecond()) + " for " + QuantityFormat.text(a.forHow()) + " sparing "
+                        + a.spared();
+            case Action.Hostile a ->
+                "hostile " + a.kind().word() + " " + QuantityFormat.rate(a.perSecond()) + " for "
+                        + QuantityFormat.text(a.forHow());
+        };
     }
 
     static String of(Expectation expectation) {
-        if (expectation instanceof Expectation.Converged e) {
-            return "expect converged within " + QuantityFormat.text(e.within());
-        } else if (expectation instanceof Expectation.NoFalseDeaths) {
-            return "expect no-false-deaths";
-        } else if (expectation instanceof Expectation.Spares e) {
-            return "expect " + e.who() + " spares " + e.whom();
-        } else if (expectation instanceof Expectation.Sees e) {
-            return "at " + QuantityFormat.text(e.at()) + " expect " + e.who()
-                    + (e.live() ? " sees-live " : " sees-dead ") + e.seen() + " within "
-                    + QuantityFormat.text(e.within());
-        } else if (expectation instanceof Expectation.Reads e) {
-            String what = e.value() == null ? "nothing" : "value " + e.value();
-            return "at " + QuantityFormat.text(e.at()) + " expect " + e.who() + " reads " + e.owner() + " " + e.key()
-                    + " " + what + " within " + QuantityFormat.text(e.within());
-        }
-        throw new AssertionError("unhandled expectation: " + expectation + "; please report this bug");
+        return switch (expectation) {
+            case Expectation.Converged e -> "expect converged within " + QuantityFormat.text(e.within());
+            case Expectation.NoFalseDeaths _ -> "expect no-false-deaths";
+            case Expectation.Spares e -> "expect " + e.who() + " spares " + e.whom();
+            case Expectation.Sees e ->
+                "at " + QuantityFormat.text(e.at()) + " expect " + e.who()
+                        + (e.live() ? " sees-live " : " sees-dead ") + e.seen() + " within "
+                        + QuantityFormat.text(e.within());
+            case Expectation.Reads e -> {
+                String what = e.value() == null ? "nothing" : "value " + e.value();
+                yield "at " + QuantityFormat.text(e.at()) + " expect " + e.who() + " reads " + e.owner() + " " + e.key()
+                        + " " + what + " within " + QuantityFormat.text(e.within());
+            }
+        };
     }
 
     /** Prints a setting unless its line equals the line for the default. */

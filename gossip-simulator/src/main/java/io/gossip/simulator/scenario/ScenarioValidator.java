@@ -78,15 +78,20 @@ final class ScenarioValidator {
     }
 
     private static void check(Expectation expectation, int members, Duration duration, Duration quiet) {
-        if (expectation instanceof Expectation.Spares spares) {
-            within(spares.who(), members);
-            within(spares.whom(), members);
-        } else if (expectation instanceof Expectation.Sees sees) {
-            within(sees.who(), members);
-            within(sees.seen(), members);
-        } else if (expectation instanceof Expectation.Reads reads) {
-            within(reads.who(), members);
-            require(reads.owner() >= 1 && reads.owner() <= members, unknownMember(reads.owner(), members));
+        switch (expectation) {
+            case Expectation.Spares spares -> {
+                within(spares.who(), members);
+                within(spares.whom(), members);
+            }
+            case Expectation.Sees sees -> {
+                within(sees.who(), members);
+                within(sees.seen(), members);
+            }
+            case Expectation.Reads reads -> {
+                within(reads.who(), members);
+                require(reads.owner() >= 1 && reads.owner() <= members, unknownMember(reads.owner(), members));
+            }
+            case Expectation.Converged _, Expectation.NoFalseDeaths _ -> {}
         }
         Duration deadline = deadline(expectation, quiet);
         require(
@@ -104,10 +109,12 @@ final class ScenarioValidator {
 
     /** {@return the deadline of an expectation, given that the last action ends at {@code quiet}} */
     static Duration deadline(Expectation expectation, Duration quiet) {
-        if (expectation instanceof Expectation.Converged converged) return quiet.plus(converged.within());
-        if (expectation instanceof Expectation.Sees sees) return sees.at().plus(sees.within());
-        if (expectation instanceof Expectation.Reads reads) return reads.at().plus(reads.within());
-        return Duration.ZERO;
+        return switch (expectation) {
+            case Expectation.Converged converged -> quiet.plus(converged.within());
+            case Expectation.Sees sees -> sees.at().plus(sees.within());
+            case Expectation.Reads reads -> reads.at().plus(reads.within());
+            case Expectation.NoFalseDeaths _, Expectation.Spares _ -> Duration.ZERO;
+        };
     }
 
     static Duration later(Duration one, Duration other) {
@@ -116,10 +123,27 @@ final class ScenarioValidator {
 
     /** {@return all sets of members that an action names} */
     private static List<MemberSet> members(Action action) {
-        if (action instanceof Action.Partition a) return a.groups();
-        if (action instanceof Action.Link a) return List.of(a.from(), a.to());
-        if (action instanceof Action.Churn a) return List.of(a.spared());
-        return List.of(action.who());
+        return switch (action) {
+            case Action.Partition a -> a.groups();
+            case Action.Link a -> List.of(a.from(), a.to());
+            case Action.Churn a -> List.of(a.spared());
+            case Action.Write _,
+                    Action.Delete _,
+                    Action.Writes _,
+                    Action.Await _,
+                    Action.Network _,
+                    Action.Heal _,
+                    Action.Crash _,
+                    Action.Restart _,
+                    Action.Leave _,
+                    Action.Pause _,
+                    Action.Drift _,
+                    Action.Jump _,
+                    Action.WallJump _,
+                    Action.Slow _,
+                    Action.Forget _,
+                    Action.Hostile _ -> List.of(action.who());
+        };
     }
 
     private static void within(MemberSet set, int members) {

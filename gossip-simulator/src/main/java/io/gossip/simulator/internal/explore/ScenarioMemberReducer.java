@@ -40,34 +40,29 @@ final class ScenarioMemberReducer {
     }
 
     private @Nullable Action action(Action action) {
-        if (action instanceof Action.Write a) {
-            return of(a.who(), who -> new Action.Write(who, a.key(), a.value(), a.limited()));
-        }
-        if (action instanceof Action.Delete a) return of(a.who(), who -> new Action.Delete(who, a.key()));
-        if (action instanceof Action.Await a) return of(a.who(), who -> new Action.Await(who, a.forHow()));
-        if (action instanceof Action.Crash a) return of(a.who(), Action.Crash::new);
-        if (action instanceof Action.Restart a) return of(a.who(), who -> new Action.Restart(who, a.sameGeneration()));
-        if (action instanceof Action.Leave a) return of(a.who(), Action.Leave::new);
-        if (action instanceof Action.Pause a) return of(a.who(), who -> new Action.Pause(who, a.forHow()));
-        if (action instanceof Action.Drift a) return of(a.who(), who -> new Action.Drift(who, a.factor()));
-        if (action instanceof Action.Jump a) return of(a.who(), who -> new Action.Jump(who, a.by()));
-        if (action instanceof Action.WallJump a) return of(a.who(), who -> new Action.WallJump(who, a.by()));
-        if (action instanceof Action.Slow a) {
-            return of(a.who(), who -> new Action.Slow(who, a.perSecond(), a.queue()));
-        }
-        if (action instanceof Action.Forget a) return of(a.who(), Action.Forget::new);
-        if (action instanceof Action.Link a) {
-            MemberSet to = a.to().upTo(max);
-            return to.ranges().isEmpty() ? null : of(a.from(), from -> new Action.Link(from, to, a.loss()));
-        }
-        if (action instanceof Action.Partition a) {
-            return new Action.Partition(
-                    a.groups().stream().map(g -> g.upTo(max)).toList());
-        }
-        if (action instanceof Action.Churn a) {
-            return new Action.Churn(a.perSecond(), a.forHow(), a.spared().upTo(max));
-        }
-        return action;
+        return switch (action) {
+            case Action.Write a -> of(a.who(), who -> new Action.Write(who, a.key(), a.value(), a.limited()));
+            case Action.Delete a -> of(a.who(), who -> new Action.Delete(who, a.key()));
+            case Action.Await a -> of(a.who(), who -> new Action.Await(who, a.forHow()));
+            case Action.Crash a -> of(a.who(), Action.Crash::new);
+            case Action.Restart a -> of(a.who(), who -> new Action.Restart(who, a.sameGeneration()));
+            case Action.Leave a -> of(a.who(), Action.Leave::new);
+            case Action.Pause a -> of(a.who(), who -> new Action.Pause(who, a.forHow()));
+            case Action.Drift a -> of(a.who(), who -> new Action.Drift(who, a.factor()));
+            case Action.Jump a -> of(a.who(), who -> new Action.Jump(who, a.by()));
+            case Action.WallJump a -> of(a.who(), who -> new Action.WallJump(who, a.by()));
+            case Action.Slow a -> of(a.who(), who -> new Action.Slow(who, a.perSecond(), a.queue()));
+            case Action.Forget a -> of(a.who(), Action.Forget::new);
+            case Action.Link a -> {
+                MemberSet to = a.to().upTo(max);
+                yield to.ranges().isEmpty() ? null : of(a.from(), from -> new Action.Link(from, to, a.loss()));
+            }
+            case Action.Partition a ->
+                new Action.Partition(a.groups().stream().map(g -> g.upTo(max)).toList());
+            case Action.Churn a ->
+                new Action.Churn(a.perSecond(), a.forHow(), a.spared().upTo(max));
+            case Action.Writes _, Action.Network _, Action.Heal _, Action.Hostile _ -> action;
+        };
     }
 
     private @Nullable Action of(MemberSet who, Function<MemberSet, Action> make) {

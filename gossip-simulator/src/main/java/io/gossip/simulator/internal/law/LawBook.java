@@ -344,18 +344,19 @@ public final class LawBook {
      * @param event the event
      */
     public void changed(int number, NodeIdentity self, ClusterEvent event) {
-        if (event instanceof ClusterEvent.KeysChanged keys) {
-            pushes.learnt(number, keys);
-            if (keys.identity().equals(self)) {
-                histories.changed(keys);
-            } else {
-                waiverTracker.copyChanged(self, keys);
-                replicaChecker.checkChange(self, keys);
+        switch (event) {
+            case ClusterEvent.KeysChanged keys -> {
+                pushes.learnt(number, keys);
+                if (keys.identity().equals(self)) {
+                    histories.changed(keys);
+                } else {
+                    waiverTracker.copyChanged(self, keys);
+                    replicaChecker.checkChange(self, keys);
+                }
             }
-        } else if (event instanceof ClusterEvent.MemberRemoved) {
-            waiverTracker.removed(self, event.identity());
-        } else if (event instanceof ClusterEvent.MemberJoined) {
-            waiverTracker.joined(self, event.identity());
+            case ClusterEvent.MemberRemoved _ -> waiverTracker.removed(self, event.identity());
+            case ClusterEvent.MemberJoined _ -> waiverTracker.joined(self, event.identity());
+            case ClusterEvent.MemberAlive _, ClusterEvent.MemberDead _, ClusterEvent.MemberLeft _ -> {}
         }
         receipts.changed(self, event);
         EventReplayChecker replay = replays[number];
