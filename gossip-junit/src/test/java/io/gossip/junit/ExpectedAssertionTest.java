@@ -287,7 +287,7 @@ class ExpectedAssertionTest {
 
         @ClusterTest(members = 1)
         void assertsInAFirstStage(TestCluster cluster) {
-            var unused = CompletableFuture.runAsync(() -> fail(MESSAGE), Runnable::run);
+            var _ = CompletableFuture.runAsync(() -> fail(MESSAGE), Runnable::run);
         }
 
         @ClusterTest(members = 1)

@@ -9,7 +9,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +64,7 @@ final class EventLoopProbe {
         EventLoopProbe watch = loop.submit(() -> new EventLoopProbe(turns))
                 .syncUninterruptibly()
                 .getNow();
-        ScheduledFuture<?> unused =
-                loop.scheduleWithFixedDelay(watch::tick, PERIOD_NANOS, PERIOD_NANOS, TimeUnit.NANOSECONDS);
+        var _ = loop.scheduleWithFixedDelay(watch::tick, PERIOD_NANOS, PERIOD_NANOS, TimeUnit.NANOSECONDS);
         return watch;
     }
 

@@ -27,7 +27,7 @@ public final class DetectionMember {
     public static void main(String[] args) throws IOException {
         MemberProgram.haltOnFailure();
         // Otherwise the first verdict would load the JSON codec, on the event loop of a member that has just joined.
-        String unused = new JsonObject("{}").encode();
+        var _ = new JsonObject("{}").encode();
         GossipNodeOptions options = GossipNodeOptions.ofProcess()
                 .setListenAddress(args[0])
                 .addSeedNode(args[1])

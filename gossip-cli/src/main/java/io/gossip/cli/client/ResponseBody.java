@@ -48,7 +48,7 @@ final class ResponseBody implements Flow.Subscriber<List<ByteBuffer>>, AutoClose
     }
 
     private @Nullable List<ByteBuffer> next() {
-        CompletableFuture<Void> unused = subscription.thenAccept(source -> source.request(1));
+        var _ = subscription.thenAccept(source -> source.request(1));
         try {
             Signal signal = signals.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (signal == null) {
@@ -92,6 +92,6 @@ final class ResponseBody implements Flow.Subscriber<List<ByteBuffer>>, AutoClose
 
     @Override
     public void close() {
-        CompletableFuture<Void> unused = subscription.thenAccept(Flow.Subscription::cancel);
+        var _ = subscription.thenAccept(Flow.Subscription::cancel);
     }
 }

@@ -11,7 +11,6 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +50,7 @@ class ExitHandoverIT {
         }
 
         void exitOnEventLoop() {
-            CompletableFuture<JsonObject> unused = send("exit", new JsonObject(), progress -> {});
+            var _ = send("exit", new JsonObject(), progress -> {});
         }
     }
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -109,21 +108,20 @@ final class SteadyLoad implements AutoCloseable {
                 batch.add(nextSession);
             }
         }
-        CompletableFuture<?> unused = sessions.put(writer, batch, SessionClient.BYTES)
-                .whenComplete((result, failure) -> {
-                    boolean ready = cluster.members().contains(writer);
-                    List<String> outcomes = failure == null ? result.failures() : List.of(failure.toString());
-                    for (String outcome : outcomes) {
-                        if (outcome.isEmpty()) {
-                            writes.incrementAndGet();
-                            acknowledgedWrites.addAndGet(result.acknowledged() ? 1 : 0);
-                        } else if (ready) {
-                            failedWrites.add(writer + ": " + outcome);
-                        }
-                    }
-                    batch.forEach(inFlight::remove);
-                    busyWriters.remove(writer);
-                });
+        var _ = sessions.put(writer, batch, SessionClient.BYTES).whenComplete((result, failure) -> {
+            boolean ready = cluster.members().contains(writer);
+            List<String> outcomes = failure == null ? result.failures() : List.of(failure.toString());
+            for (String outcome : outcomes) {
+                if (outcome.isEmpty()) {
+                    writes.incrementAndGet();
+                    acknowledgedWrites.addAndGet(result.acknowledged() ? 1 : 0);
+                } else if (ready) {
+                    failedWrites.add(writer + ": " + outcome);
+                }
+            }
+            batch.forEach(inFlight::remove);
+            busyWriters.remove(writer);
+        });
     }
 
     private void request(MemberHandle sender, MemberHandle receiver) {
@@ -131,7 +129,7 @@ final class SteadyLoad implements AutoCloseable {
         if (!busyRoutes.add(route)) {
             return;
         }
-        CompletableFuture<?> unused = sender.request(receiver.name()).whenComplete((reply, failure) -> {
+        var _ = sender.request(receiver.name()).whenComplete((reply, failure) -> {
             if (failure == null) {
                 replies.incrementAndGet();
             } else if (cluster.members().containsAll(route)) {

@@ -10,7 +10,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -34,8 +33,7 @@ public final class MemberProgram {
             Runtime.getRuntime().halt(1);
         });
         ProcessHandle.current().parent().ifPresent(parent -> {
-            CompletableFuture<Void> unused =
-                    parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+            var _ = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
         });
     }
 

@@ -65,7 +65,7 @@ public final class SessionSerialization {
     public static void checkReadable(Object value) {
         if (value instanceof ClusterSerializable && !(value instanceof Buffer)) {
             try {
-                var unused = value.getClass().getConstructor();
+                var _ = value.getClass().getConstructor();
             } catch (NoSuchMethodException missing) {
                 throw SerializationExceptionFactory.notWritable(
                         value, "a session attribute needs a public constructor without parameters. Add one", null);

@@ -55,7 +55,7 @@ public final class FailureHooks {
     /** The catch blocks of the JDK cannot be patched, so this watches a stage that test code has added. */
     public static void chained(@Nullable Object stage) {
         if (OBSERVER.get() != null && stage instanceof CompletableFuture<?> future) {
-            var unused = future.exceptionally(failure -> {
+            var _ = future.exceptionally(failure -> {
                 caught(failure);
                 return null;
             });

@@ -22,7 +22,7 @@ public final class UdpForwarder {
 
     /** Makes a machine forward the port of the target, for the rest of the simulation. */
     public static void start(Machine machine, InetSocketAddress target) {
-        UdpForwarder unused = new UdpForwarder(machine, target); // its socket keeps it
+        var _ = new UdpForwarder(machine, target); // its socket keeps it
     }
 
     private void forward() {

@@ -92,7 +92,7 @@ final class BackupSender {
     void abort(String cause) {
         if (!isEnded) {
             end(cause + " after " + sentBytes + " of " + download.length() + " bytes");
-            Future<Void> unused = response.reset();
+            var _ = response.reset();
         }
     }
 

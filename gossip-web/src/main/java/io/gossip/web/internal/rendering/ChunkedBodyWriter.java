@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.rendering;
 
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -108,7 +107,7 @@ final class ChunkedBodyWriter {
     void abort() {
         if (!finished) {
             finish();
-            Future<Void> unused = request.connection().close();
+            var _ = request.connection().close();
         }
     }
 

@@ -337,7 +337,7 @@ final class Cluster {
             }
         };
         simulation.after(EXIT_LIMIT, halt);
-        CompletableFuture<Void> unused = hook.thenRun(() -> simulation.after(Duration.ZERO, halt));
+        var _ = hook.thenRun(() -> simulation.after(Duration.ZERO, halt));
     }
 
     void exitAndClose(Application application, long workMillis) {
