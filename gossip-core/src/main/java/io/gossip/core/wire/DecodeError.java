@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.wire;
 
-/** The reasons why a datagram is malformed. The names are stable, because scripts depend on them. */
+/**
+ * The reasons why a datagram is rejected. The names are stable, because scripts depend on them. A later release may add
+ * constants.
+ */
 public enum DecodeError {
     /** The datagram has fewer than four bytes. */
     SHORT_HEADER,

@@ -138,6 +138,19 @@ class CompressionTest {
         assertThat(seed.sent()).noneMatch(send -> send.datagram()[2] == ProtocolVersion.V1.code());
     }
 
+    @Test
+    void aCurrentMemberWhoseKeysWereDroppedAtTheStateLimitGetsNoZstd() {
+        Node seed = current(1, 1, keys(1_000));
+        seed.reconfigure(settings -> settings.maxStateBytes(1 << 20));
+        Node joiner = current(2, 1, keys(20));
+        joiner.reconfigure(settings -> settings.protocolVersion(ProtocolChoice.V0));
+
+        cluster.runUntil(() -> joiner.valueOf(seed, "key-999") != null, LIMIT);
+
+        assertThat(seed.valueOf(joiner, "key-19")).isNull();
+        assertThat(blocks(seed, joiner)).isNotEmpty().doesNotContain(ZSTD);
+    }
+
     /** The generation 1 is that of a process whose clock was set back. */
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
