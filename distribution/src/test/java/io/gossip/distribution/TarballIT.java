@@ -106,7 +106,7 @@ class TarballIT {
         try (FileSystem jar = FileSystems.newFileSystem(home.resolve("lib/gossip.jar"))) {
             assertThat(SourceTree.read(jar.getPath("META-INF/LICENSE"))).contains("Apache License");
             assertThat(SourceTree.read(jar.getPath("META-INF/THIRD-PARTY.txt")))
-                    .contains("QOS.ch", "Luben Karavelov", "Meta Platforms");
+                    .contains("QOS.ch", "aircompressor");
         }
     }
 

@@ -7,11 +7,16 @@ import static io.gossip.core.internal.encoding.Compression.ZSTD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.engine.VirtualCluster.Node;
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.encoding.Compression;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Capabilities;
 import io.gossip.core.internal.wire.DatagramDissector;
 import io.gossip.core.internal.wire.Dissection;
+import io.gossip.core.reconcile.NodeDigest;
+import io.gossip.core.state.EntryStatus;
+import io.gossip.core.state.KeyMutation;
+import io.gossip.core.state.NodeDelta;
 import io.gossip.core.wire.ProtocolVersion;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,15 +145,22 @@ class CompressionTest {
 
     @Test
     void aCurrentMemberWhoseKeysWereDroppedAtTheStateLimitGetsNoZstd() {
-        Node seed = current(1, 1, keys(1_000));
-        seed.reconfigure(settings -> settings.maxStateBytes(1 << 20));
-        Node joiner = current(2, 1, keys(20));
-        joiner.reconfigure(settings -> settings.protocolVersion(ProtocolChoice.V0));
+        Node full = current(2, 1, keys(1_100));
+        full.reconfigure(settings -> settings.maxStateBytes(1 << 20));
+        VirtualCluster.ScriptedPeer peer = cluster.scriptedPeer(1);
+        NodeIdentity identity = peer.identity("n1", 1);
+        NodeDigest notYetLive = new NodeDigest(identity, 1, 0, 3);
+        List<KeyMutation> state = List.of(
+                new KeyMutation("large", LARGE, 1, EntryStatus.SET),
+                new KeyMutation(ReservedKeys.CAN, Capabilities.ofNode(""), 2, EntryStatus.SET),
+                new KeyMutation(ReservedKeys.PROTOCOL, ProtocolVersion.codes(), 3, EntryStatus.SET));
 
-        cluster.runUntil(() -> joiner.valueOf(seed, "key-999") != null, LIMIT);
+        peer.syn(full, notYetLive);
+        peer.ack(full, new NodeDelta(identity, 0, 0, state, 3));
+        full.effects.clear();
+        peer.syn(full, notYetLive);
 
-        assertThat(seed.valueOf(joiner, "key-19")).isNull();
-        assertThat(blocks(seed, joiner)).isNotEmpty().doesNotContain(ZSTD);
+        assertThat(full.sent().stream().flatMap(CompressionTest::blocksOf)).containsOnly(NONE);
     }
 
     /** The generation 1 is that of a process whose clock was set back. */
