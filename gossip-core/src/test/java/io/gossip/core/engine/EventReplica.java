@@ -39,26 +39,24 @@ final class EventReplica {
         NodeIdentity id = event.identity();
         if (event instanceof ClusterEvent.MemberJoined) {
             assertThat(states).doesNotContainKey(id);
-            states.put(id, MemberState.DEAD);
-            keys.put(id, new TreeMap<>());
-            versions.put(id, List.of(0L, 0L));
-            return;
-        }
-        assertThat(states).as("listed when it has: " + event).containsKey(id);
-        if (event instanceof ClusterEvent.MemberAlive) {
-            states.put(id, MemberState.LIVE);
-        } else if (event instanceof ClusterEvent.MemberDead) {
-            states.put(id, MemberState.DEAD);
-        } else if (event instanceof ClusterEvent.MemberLeft) {
-            states.put(id, MemberState.LEFT);
-        } else if (event instanceof ClusterEvent.MemberRemoved) {
-            states.remove(id);
-            keys.remove(id);
-            versions.remove(id);
-        } else if (event instanceof ClusterEvent.KeysChanged changed) {
-            change(id, changed);
         } else {
-            throw new AssertionError(event);
+            assertThat(states).as("listed when it has: " + event).containsKey(id);
+        }
+        switch (event) {
+            case ClusterEvent.MemberJoined _ -> {
+                states.put(id, MemberState.DEAD);
+                keys.put(id, new TreeMap<>());
+                versions.put(id, List.of(0L, 0L));
+            }
+            case ClusterEvent.MemberAlive _ -> states.put(id, MemberState.LIVE);
+            case ClusterEvent.MemberDead _ -> states.put(id, MemberState.DEAD);
+            case ClusterEvent.MemberLeft _ -> states.put(id, MemberState.LEFT);
+            case ClusterEvent.MemberRemoved _ -> {
+                states.remove(id);
+                keys.remove(id);
+                versions.remove(id);
+            }
+            case ClusterEvent.KeysChanged changed -> change(id, changed);
         }
     }
 

@@ -52,19 +52,18 @@ public final class CompactDigestWriter {
     public static int bytesOf(Bucket bucket) {
         int head = 1 + bytesOf(bucket.range().prefix());
         int checked = head + 1 + Integer.BYTES;
-        if (bucket instanceof Bucket.Brief brief) {
-            return checked + Integer.BYTES + Character.BYTES * brief.heartbeats().length;
-        }
-        if (bucket instanceof Bucket.News news) {
-            return checked + (news.members() + 7) / Byte.SIZE + Character.BYTES * news.heartbeats().length;
-        }
-        if (bucket instanceof Bucket.Numbers numbers) {
-            for (long number : numbers.numbers()) {
-                checked += bytesOf(number);
+        return switch (bucket) {
+            case Bucket.Brief brief -> checked + Integer.BYTES + Character.BYTES * brief.heartbeats().length;
+            case Bucket.News news ->
+                checked + (news.members() + 7) / Byte.SIZE + Character.BYTES * news.heartbeats().length;
+            case Bucket.Numbers numbers -> {
+                for (long number : numbers.numbers()) {
+                    checked += bytesOf(number);
+                }
+                yield checked;
             }
-            return checked;
-        }
-        return head;
+            case Bucket.Names _ -> head;
+        };
     }
 
     private static int bytesOf(long varint) {
@@ -112,25 +111,28 @@ public final class CompactDigestWriter {
     }
 
     private void bucket(Bucket bucket, int reached) {
-        if (bucket instanceof Bucket.Brief brief) {
-            head(BRIEF, bucket.range(), reached);
-            out.put((byte) brief.heartbeats().length).putInt(brief.check()).putInt(brief.versionCheck());
-            heartbeats(brief.heartbeats());
-        } else if (bucket instanceof Bucket.News news) {
-            head(NEWS, bucket.range(), reached);
-            out.put((byte) news.members()).putInt(news.check());
-            for (int bit = 0; bit < news.members(); bit += Byte.SIZE) {
-                out.put((byte) (news.told() >>> bit));
+        switch (bucket) {
+            case Bucket.Brief brief -> {
+                head(BRIEF, bucket.range(), reached);
+                out.put((byte) brief.heartbeats().length).putInt(brief.check()).putInt(brief.versionCheck());
+                heartbeats(brief.heartbeats());
             }
-            heartbeats(news.heartbeats());
-        } else if (bucket instanceof Bucket.Numbers numbers) {
-            head(NUMBERS, bucket.range(), reached);
-            out.put((byte) numbers.members()).putInt(numbers.check());
-            for (long number : numbers.numbers()) {
-                varint(number);
+            case Bucket.News news -> {
+                head(NEWS, bucket.range(), reached);
+                out.put((byte) news.members()).putInt(news.check());
+                for (int bit = 0; bit < news.members(); bit += Byte.SIZE) {
+                    out.put((byte) (news.told() >>> bit));
+                }
+                heartbeats(news.heartbeats());
             }
-        } else {
-            head(NAMES, bucket.range(), reached);
+            case Bucket.Numbers numbers -> {
+                head(NUMBERS, bucket.range(), reached);
+                out.put((byte) numbers.members()).putInt(numbers.check());
+                for (long number : numbers.numbers()) {
+                    varint(number);
+                }
+            }
+            case Bucket.Names _ -> head(NAMES, bucket.range(), reached);
         }
     }
 

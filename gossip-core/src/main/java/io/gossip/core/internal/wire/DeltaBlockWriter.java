@@ -29,11 +29,9 @@ final class DeltaBlockWriter implements ByteBudget {
      */
     static final int ONE_PACKET_BYTES = 1_232;
 
-    private static final Supplier<Compression> UNCOMPRESSED = () -> Compression.NONE;
-
     private final DeltaOperationEncoder pending = new DeltaOperationEncoder();
     private byte[] target = new byte[0];
-    private Supplier<Compression> compression = UNCOMPRESSED;
+    private Supplier<Compression> compression = () -> Compression.NONE;
     private int start;
     private int end;
     private int flushedBytes;
@@ -64,7 +62,7 @@ final class DeltaBlockWriter implements ByteBudget {
             end = BlockStreamWriter.block(wanted, pending.bytes(), 0, pending.length(), target, end);
             pending.clear();
         }
-        compression = UNCOMPRESSED; // a thread's writer must not keep an engine reachable
+        compression = () -> Compression.NONE; // a thread's writer must not keep an engine reachable
         target[end] = GossipWireFormat.END_OF_STREAM;
         return end + 1;
     }

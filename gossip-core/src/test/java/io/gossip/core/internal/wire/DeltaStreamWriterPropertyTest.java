@@ -56,7 +56,7 @@ class DeltaStreamWriterPropertyTest {
         DatagramWriter writer = new DatagramWriter(GossipWireFormat.MAX_DATAGRAM_BYTES);
         for (int i = 0; i < 4000; i++) {
             int maxBytes = i % 4 == 0 ? 100 + random.nextInt(65_408) : 100 + random.nextInt(3000);
-            Compression compression = Compression.values()[i % 3];
+            Compression compression = List.of(Compression.values()).get(i % 3);
             writer.begin(ProtocolVersion.V0, MessageType.ACK);
             Delta taken = offer(writer.beginDelta(maxBytes, () -> compression), messages, random, maxBytes);
             writer.endDelta();
