@@ -105,8 +105,7 @@ class TarballIT {
     void theJarHoldsTheLicencesOfAllItsLibraries() throws IOException {
         try (FileSystem jar = FileSystems.newFileSystem(home.resolve("lib/gossip.jar"))) {
             assertThat(SourceTree.read(jar.getPath("META-INF/LICENSE"))).contains("Apache License");
-            assertThat(SourceTree.read(jar.getPath("META-INF/THIRD-PARTY.txt")))
-                    .contains("QOS.ch", "aircompressor");
+            assertThat(SourceTree.read(jar.getPath("META-INF/THIRD-PARTY.txt"))).contains("QOS.ch", "aircompressor");
         }
     }
 
