@@ -62,10 +62,15 @@ class CompressionTest {
 
     /** Returns keys whose values hardly compress. */
     private static Map<String, String> keys(int count) {
+        return keys(count, '~');
+    }
+
+    /** Returns keys with values of 1,000 random characters, from the exclamation mark to before {@code bound}. */
+    private static Map<String, String> keys(int count, char bound) {
         Random random = new Random(1);
         Map<String, String> keys = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
-            keys.put("key-" + i, new String(random.ints(1_000, '!', '~').toArray(), 0, 1_000));
+            keys.put("key-" + i, new String(random.ints(1_000, '!', bound).toArray(), 0, 1_000));
         }
         return keys;
     }
@@ -93,7 +98,7 @@ class CompressionTest {
 
     @Test
     void aJoiningMemberGetsOnlyItsFirstResponsesUncompressed() {
-        Node seed = current(1, 1, keys(1_000));
+        Node seed = current(1, 1, keys(1_000, '%'));
         Node joiner = current(2, 1, Map.of());
 
         cluster.runUntil(() -> joiner.valueOf(seed, "key-999") != null, LIMIT);
@@ -102,6 +107,19 @@ class CompressionTest {
                 .doesNotContain(ZSTD)
                 .filteredOn(DEFLATE::equals)
                 .hasSizeGreaterThan(45); // of 62 for the whole state
+    }
+
+    @Test
+    void aDeltaIsNotCompressedAfterABlockThatHardlyShrinks() {
+        Node seed = current(1, 1, keys(1_000));
+        Node joiner = current(2, 1, Map.of());
+
+        cluster.runUntil(() -> joiner.valueOf(seed, "key-999") != null, LIMIT);
+
+        assertThat(seed.sent())
+                .map(send -> blocksOf(send).toList())
+                .contains(List.of(DEFLATE, NONE, NONE, NONE, NONE))
+                .noneMatch(blocks -> blocks.lastIndexOf(DEFLATE) > 0);
     }
 
     @Test

@@ -119,8 +119,13 @@ final class DeltaBlockWriter implements ByteBudget {
 
     private void flushFullBlocks() {
         while (pending.length() > GossipWireFormat.BLOCK_BYTES) {
-            end = BlockStreamWriter.block(
-                    compression.get(), pending.bytes(), 0, GossipWireFormat.BLOCK_BYTES, target, end);
+            Compression wanted = compression.get();
+            int blockStart = end;
+            end = BlockStreamWriter.block(wanted, pending.bytes(), 0, GossipWireFormat.BLOCK_BYTES, target, end);
+            // DEFLATE is slowest where it saves least, and then takes longer than sending the bytes that it saves.
+            if (wanted == Compression.DEFLATE && end - blockStart > GossipWireFormat.BLOCK_BYTES / 2) {
+                compression = () -> Compression.NONE;
+            }
             pending.dropFirst(GossipWireFormat.BLOCK_BYTES);
             flushedBytes += GossipWireFormat.BLOCK_BYTES;
         }
