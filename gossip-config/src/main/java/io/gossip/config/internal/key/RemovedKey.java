@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 public enum RemovedKey {
     /** Selected a set of defaults. */
-    DEFAULTS("defaults", "defaults", "Remove it, because every member has the defaults that 0.7 selected"),
+    DEFAULTS("defaults", "defaults", "Remove it, because it had no effect"),
 
     /** Made an isolated cluster manager wait. */
     HOLD_ISOLATED(
