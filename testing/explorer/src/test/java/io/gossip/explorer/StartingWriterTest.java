@@ -99,6 +99,36 @@ class StartingWriterTest {
     }
 
     @Test
+    void aSingleReplicaWithItsOwnAddressBecomesReadyIfItsSeedLeadsToTheLoopback() {
+        OfferCluster.run(cluster -> {
+            Host host = cluster.host();
+            GossipOptions options = cluster.options(host);
+            options.getNode().setListenAddress(host.gossipAddress()).setSeedNodes(List.of("127.0.0.1:7280"));
+            Member member = cluster.start(host.startVertx(), options);
+
+            cluster.sleep(8_000);
+
+            assertThat(isReady(cluster, member)).isTrue();
+        });
+    }
+
+    @Test
+    void besideAClusterManagerThatHasJoinedAloneTheVerticleIsReadyToo() {
+        OfferCluster.run(cluster -> {
+            Host host = cluster.host();
+            GossipOptions options = cluster.options(host);
+            options.getNode()
+                    .setListenAddress("127.0.0.1:7280")
+                    .setSeedNodes(List.of("127.0.0.1:7280", "127.0.0.1:7282"));
+            Member member = cluster.start(host.start(options.getNode()), new GossipOptions().setUseManagerNode(true));
+
+            cluster.sleep(15_000);
+
+            assertThat(isReady(cluster, member)).isTrue();
+        });
+    }
+
+    @Test
     void afterTheReadyTimeoutAMemberThatIsCutOffSucceeds() {
         OfferCluster.run(cluster -> {
             Member peer = cluster.add();

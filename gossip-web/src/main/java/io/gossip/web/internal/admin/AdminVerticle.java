@@ -200,7 +200,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
 
     private void deployMember(GossipNode node) {
         ReloadHealth.attach(node, tokens);
-        // The join has already waited for peers, and the first member of a cluster must become ready without one.
+        // The cluster manager's join has already waited for peers, so the first view of the services needs none.
         GossipVerticle member =
                 new GossipVerticle(new GossipOptions().setAddressPrefix(PREFIX).setReadyTimeoutMillis(1), node);
         if (meters != null) {
