@@ -2,6 +2,7 @@
 package io.gossip.junit.internal.simulation;
 
 import io.gossip.junit.Fault;
+import io.gossip.transport.internal.environment.NoSuchHostException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -91,9 +92,9 @@ public final class NameServer {
         Promise<List<byte[]>> answer = Promise.promise();
         simulation.after(duration, () -> {
             if (hosts.isEmpty()) {
-                // The JDK passes on these texts of glibc.
-                String cause = isOutage ? "Temporary failure in name resolution" : "Name or service not known";
-                answer.fail(new UnknownHostException(name + ": " + cause));
+                // On some systems, an outage has the same text as an unknown name.
+                String text = name + ": Name or service not known";
+                answer.fail(isOutage ? new UnknownHostException(text) : new NoSuchHostException(text));
             } else {
                 answer.complete(hosts.stream()
                         .map(host -> host.machine().address().getAddress())

@@ -51,28 +51,50 @@ final class CacheBypassingHostResolver {
         this.hostsFile = hostsFile;
     }
 
-    /** {@return all addresses of the host, at least one} */
+    /**
+     * {@return all addresses of the host, at least one}
+     *
+     * @throws NoSuchHostException only if the JDK's own hosts file lacks the name
+     */
     List<byte[]> resolve(String host, long nowNanos) throws UnknownHostException {
+        try {
+            return bytes(addresses(host, nowNanos));
+        } catch (UnknownHostException failure) {
+            throw hostsFile == null ? failure : new NoSuchHostException(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private List<InetAddress> addresses(String host, long nowNanos) throws UnknownHostException {
         Long last = lastLookupNanos.get(host);
         if (last == null || nowNanos - last >= CACHE_NANOS) {
             lastLookupNanos.values().removeIf(nanos -> nowNanos - nanos >= CACHE_NANOS);
             lastLookupNanos.put(host, nowNanos);
-            return bytes(lookUp(host));
+            try {
+                return lookUp(host);
+            } catch (UnknownHostException failure) {
+                if (!isCached(host, failure)) {
+                    throw failure;
+                }
+            }
         }
         String spelling = respell(host, SPELLINGS.getAndIncrement());
         try {
-            return bytes(hostsFile == null ? lookUp(spelling) : readHostsFile(Path.of(hostsFile), host));
+            return hostsFile == null ? lookUp(spelling) : readHostsFile(Path.of(hostsFile), host);
         } catch (IOException fresh) {
             try {
-                return bytes(lookUp(host));
+                return lookUp(host);
             } catch (UnknownHostException failure) {
-                // A failure from the cache has only the name, and callers must tell an unknown name from an outage.
-                throw host.equals(failure.getMessage())
+                throw isCached(host, failure)
                         ? new UnknownHostException(
                                 String.valueOf(fresh.getMessage()).replace(spelling, host))
                         : failure;
             }
         }
+    }
+
+    /** A failure from the cache has only the name, and no cause. */
+    private static boolean isCached(String host, UnknownHostException failure) {
+        return host.equals(failure.getMessage());
     }
 
     private static List<InetAddress> lookUp(String host) throws UnknownHostException {

@@ -4,6 +4,7 @@ package io.gossip.transport.internal.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.GossipAddress;
+import io.gossip.transport.internal.environment.NoSuchHostException;
 import io.gossip.transport.internal.logging.RecordingLogger;
 import io.gossip.transport.internal.timer.ManualTimers;
 import io.vertx.core.Future;
@@ -198,24 +199,16 @@ class PeriodicSeedRefresherTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            # an earlier failure                       | the latest one                             | is an answer
-                                                       | seed: Name or service not known            | true
-                                                       | seed: Name does not resolve                | true
-                                                       | No such host is known (seed)               | true
-                                                       | seed: Temporary failure in name resolution | false
-                                                       | seed: Try again                            | false
-                                                       | seed                                       | false
-            seed: Name or service not known            | seed                                       | true
-            seed: Temporary failure in name resolution | seed                                       | false
-            seed: Name or service not known            | seed: Temporary failure in name resolution | false
-            """)
-    void tellsANameWithoutAddressesFromAnOutage(@Nullable String earlier, String latest, boolean isAnswer) {
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void tellsANameWithoutAddressesFromAnOutage(boolean wasAnswer, boolean isAnswer) {
         answer("seed", IP_1);
         PeriodicSeedRefresher seeds = refresh(60_000, "seed:5");
         seeds.start(reported::add);
-        for (String text : earlier == null ? List.of(latest) : List.of(earlier, latest)) {
-            answers.put("seed", Future.failedFuture(new UnknownHostException(text)));
+        String text = "seed: Name or service not known";
+        for (boolean answered : List.of(wasAnswer, isAnswer)) {
+            answers.put(
+                    "seed",
+                    Future.failedFuture(answered ? new NoSuchHostException(text) : new UnknownHostException(text)));
             timers.fire();
         }
 

@@ -87,6 +87,10 @@ class CacheBypassingHostResolverTest {
                 .isInstanceOf(UnknownHostException.class)
                 .as("the cause, which the cache drops")
                 .hasMessageContaining("hosts file");
+        assertThatThrownBy(() -> new CacheBypassingHostResolver(isDns ? null : hosts.toString()).resolve("late", 1))
+                .as("a first lookup that meets a cached failure")
+                .isExactlyInstanceOf(isDns ? UnknownHostException.class : NoSuchHostException.class)
+                .hasMessageContaining("hosts file");
         assertThat(resolver.resolve("growing", 0)).containsExactly(loopback(1));
 
         Files.writeString(
