@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -195,6 +196,44 @@ class PlainVerticlesTest {
 
                 assertThat(instances).extracting(GossipWebVerticle::actualPort).containsOnly(port);
             }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aSlowStartWarnsOfAnHttpSettingOnlyIfNothingReadsItAfterwards(boolean hasManager, boolean deploysWeb) {
+        Simulation.run(1, simulation -> {
+            Host host = simulation.addHost("shop").setVariable("GOSSIP_LISTEN_ADDR", "127.0.0.1:" + WEB);
+            simulation.nameServer().put("shop.test", () -> List.of(host));
+            Fault outage = simulation.nameServer().fail("shop.test");
+            Member process;
+            Future<?> started;
+            if (hasManager) {
+                process = host.start(new GossipNodeOptions()
+                        .setListenAddress(host.gossipAddress())
+                        .addSeedNode("shop.test:7280"));
+                started = process.ready();
+            } else {
+                process = host.setVariable("GOSSIP_ADVERTISE_ADDR", "shop.test:10000")
+                        .startVertx();
+                simulation.await(process.ready());
+                started = process.call(vertx -> vertx.deployVerticle(new GossipVerticle()));
+            }
+            simulation.sleep(Duration.ofSeconds(45));
+            assertThat(started.isComplete()).isFalse();
+            outage.end();
+            simulation.await(started);
+            if (deploysWeb) {
+                if (hasManager) {
+                    simulation.await(process.call(vertx -> vertx.deployVerticle(new GossipVerticle())));
+                }
+                simulation.await(process.call(vertx -> vertx.deployVerticle(new GossipWebVerticle())));
+            }
+            simulation.sleep(Duration.ofSeconds(35));
+
+            assertThat(simulation.timeline().entries())
+                    .filteredOn(entry -> entry.toString().contains("ignores GOSSIP_LISTEN_ADDR"))
+                    .hasSize(deploysWeb ? 0 : 1);
         });
     }
 

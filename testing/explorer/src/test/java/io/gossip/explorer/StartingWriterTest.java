@@ -53,7 +53,9 @@ class StartingWriterTest {
 
             assertThat(unconfirmed(cluster, member, 5_000)).isEmpty();
             assertThat(put(cluster, member)).startsWith("201").contains("\"unconfirmed\":[]");
-            assertThat(cluster.log()).containsOnlyOnce("the seed nodes resolve only to this member");
+            assertThat(cluster.log())
+                    .containsOnlyOnce("the seed nodes resolve only to this member")
+                    .doesNotContain("no seed node has responded");
         });
     }
 

@@ -55,6 +55,7 @@ import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.gossip.transport.store.MemberMemory;
 import io.gossip.transport.store.MemberStore;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -169,11 +170,13 @@ public final class NodeStarter {
         NodeAddressSelector.check(options);
         NodeSettings.of(options).checkPlaintextPolicy();
         NodeSettings.of(options).checkDurability();
-        return SetupCheck.warnings(context, options, transport, addressHints.isClusterManager())
+        Promise<RunningNode> started = Promise.promise();
+        return SetupCheck.warnings(context, options, transport, addressHints.isClusterManager(), started.future())
                 .compose(warnings -> {
                     warnings.forEach(SetupCheck::log);
                     return readIdentityKey();
-                });
+                })
+                .andThen(started::handle);
     }
 
     private Future<RunningNode> readIdentityKey() {

@@ -21,14 +21,24 @@ import java.util.List;
 
 /** Finds mistakes in the settings that let a node start and look healthy, but keep it out of its cluster. */
 final class SetupCheck {
-    /** The time that an application has to read its HTTP settings. A slower one only gets a needless warning. */
+    /** The time that an application has to read its HTTP settings, once it runs. A slower one only gets a needless warning. */
     private static final long HTTP_DELAY_MILLIS = 30_000;
+
+    private static final long POLL_MILLIS = 1_000;
 
     private SetupCheck() {}
 
-    /** {@return the warnings for a node that is about to start} The options must not change until it completes. */
+    /**
+     * {@return the warnings for a node that is about to start} The options must not change until it completes.
+     *
+     * @param started succeeds when the node runs
+     */
     static Future<List<String>> warnings(
-            NodeEventLoopContext context, GossipNodeOptions options, Transport transport, boolean isClusterManager) {
+            NodeEventLoopContext context,
+            GossipNodeOptions options,
+            Transport transport,
+            boolean isClusterManager,
+            Future<?> started) {
         ProcessSettings process = Environment.of(context.vertx()).settings();
         List<String> warnings = new ArrayList<>();
         ClusterIdCheck.warning(options.getClusterId()).ifPresent(warnings::add);
@@ -46,15 +56,21 @@ final class SetupCheck {
         return Workers.IO.call(context.vertxContext(), settings::warnings).map(ignored -> {
             warnings.addAll(0, ignored); // they may explain the others
             if (settings.hasHttpSettings() && (isClusterManager || process.expectsHttp())) {
-                context.vertx()
-                        .setTimer(
-                                HTTP_DELAY_MILLIS,
-                                timer -> settings.httpWarning().ifPresent(SetupCheck::log));
+                started.onSuccess(node -> checkHttpLater(context, settings));
             } else {
                 settings.httpWarning().ifPresent(warnings::add);
             }
             return warnings;
         });
+    }
+
+    /** An application can read nothing while it waits in {@code buildClustered()}, which a hold prolongs without a limit. */
+    private static void checkHttpLater(NodeEventLoopContext context, IgnoredSettings settings) {
+        if (ClusteredVertxMarker.isStarting(context.vertx())) {
+            context.setTimer(POLL_MILLIS, () -> checkHttpLater(context, settings));
+        } else {
+            context.setTimer(HTTP_DELAY_MILLIS, () -> settings.httpWarning().ifPresent(SetupCheck::log));
+        }
     }
 
     /** Uses a logger of its own, which the manual names, so that these warnings can be turned off alone. */
