@@ -6,6 +6,8 @@ spec:
   serviceName: shop-members
   replicas: 3  # before going below 3, roll out GOSSIP_KEEP_VOTE=false
   podManagementPolicy: Parallel
+  updateStrategy:
+    rollingUpdate: {partition: 1000}  # only roll-out.sh replaces data members
   minReadySeconds: 10  # longer than the preStop hook
   selector:
     matchLabels: {app: shop, role: data}
