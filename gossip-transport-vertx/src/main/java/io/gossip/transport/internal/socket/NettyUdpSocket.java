@@ -187,7 +187,10 @@ public final class NettyUdpSocket extends AbstractGossipSocket {
 
         @Override
         public void channelInactive(ChannelHandlerContext ignored) {
-            context.emit(new ClosedChannelException(), NettyUdpSocket.this::markBroken);
+            // An event loop that ends closes its channels, as when Vert.x closes during the start of a node.
+            if (!context.eventLoop().isShuttingDown()) {
+                context.emit(new ClosedChannelException(), NettyUdpSocket.this::markBroken);
+            }
         }
 
         @Override

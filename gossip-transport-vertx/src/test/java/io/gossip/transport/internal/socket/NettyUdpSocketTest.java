@@ -8,6 +8,7 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.RecordingSocket;
 import io.gossip.transport.UdpTransport;
+import io.gossip.transport.internal.vertx.DedicatedEventLoop;
 import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -18,6 +19,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.net.BindException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
@@ -76,6 +79,18 @@ class NettyUdpSocketTest {
             assertThat(onLoop(() -> catchThrowable(() -> endpoint.socket.send(DATAGRAM.clone(), null))))
                     .isInstanceOf(NullPointerException.class);
             assertThat(outgoing.refCnt()).isOne();
+        }
+
+        @Test
+        void doesNotReportTheEndOfItsEventLoopAsAFailure() {
+            DedicatedEventLoop loop = new DedicatedEventLoop(vertx);
+            List<Throwable> failures = new CopyOnWriteArrayList<>();
+            Waiting.result(loop.start(
+                    () -> new UdpTransport().open(vertx, ANY_PORT).map(socket -> socket.brokenHandler(failures::add))));
+
+            Waiting.result(loop.close());
+
+            assertThat(failures).isEmpty();
         }
 
         private RecordingSocket open() {
