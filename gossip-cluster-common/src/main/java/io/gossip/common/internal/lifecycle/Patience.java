@@ -24,6 +24,12 @@ public final class Patience {
     /** A machine that was lost long ago stays listed, and must not fail the stop of a cluster. */
     public static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /**
+     * The silence after which a member is behind a long partition. The maps then go on without it, and as a voter in memory, it holds
+     * no new member. After an outage of 30 s, gossip needs time to revive it.
+     */
+    public static final long PARTITION_MILLIS = 35_000;
+
     /** The time that a newly listed member has to become live. Otherwise it was dead before this member heard of it. */
     private static final long NEWLY_LISTED_NANOS = TimeUnit.SECONDS.toNanos(3);
 

@@ -4,6 +4,7 @@ package io.gossip.consistent.internal.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,13 +39,43 @@ class VoterRollCallTest {
         LocalRaftGroupView view = new LocalRaftGroupView(
                 "group", leader, names(voters), names(voters).contains("n"), null, 0, null);
         VoterRollCall.Absences absences =
-                new VoterRollCall.Absences(names(unreachable), Set.copyOf(names(gone)), names(leaving)::contains);
+                new VoterRollCall.Absences(names(unreachable), Set.copyOf(names(gone)), names(leaving)::contains, voter -> 0, voter -> false);
         VoterRollCall call = new VoterRollCall("n", 3, false);
         names(heard).forEach(voter -> call.heard(voter, view));
 
         assertThat(call.isOver(view, absences)).isEqualTo(isOver);
         call.setPatient(true);
         assertThat(call.isOver(view, absences)).isEqualTo(isOverIfPatient);
+    }
+
+    /** Only "a" is live, there is no leader, and "x" has left. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # voters | b is absent | c is absent | durable | over  | guards the last voter
+            a        | 34999       | 34999       |         | false | true
+            a        | 35000       | 34999       |         | false | false
+            a        | 35000       | 35000       |         | true  | false
+            abc      | 35000       | 35000       |         | true  | false
+            a        | 35000       | 35000       | n       | true  | false
+            a        | 999000      | 999000      | abc     | false | true
+            a        | 999000      | 999000      | a       | false | true
+            a        | 999000      | 999000      | c       | false | true
+            """)
+    void givesUpOnVotersInMemoryThatAreBehindALongPartition(
+            String voters, long bMillis, long cMillis, String durable, boolean isOver, boolean guards) {
+        LocalRaftGroupView view = new LocalRaftGroupView("group", null, names(voters), false, null, 0, null);
+        Map<String, Long> absentMillis = Map.of("b", bMillis, "c", cMillis);
+        VoterRollCall.Absences absences = new VoterRollCall.Absences(
+                names("bc"),
+                Set.of("x"),
+                voter -> false,
+                voter -> absentMillis.getOrDefault(voter, 0L),
+                names(durable)::contains);
+        VoterRollCall call = new VoterRollCall("n", 3, false);
+        call.setPatient(true);
+
+        assertThat(call.isOver(view, absences)).isEqualTo(isOver);
+        assertThat(call.guardsLastVoter(view, absences)).isEqualTo(guards);
     }
 
     private static List<String> names(@Nullable String letters) {

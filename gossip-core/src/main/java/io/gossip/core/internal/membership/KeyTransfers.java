@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -58,6 +59,12 @@ public final class KeyTransfers implements Copies {
     public List<KeyMutation> formerConsumers(NodeIdentity member) {
         Map<String, KeyMutation> kept = former.get(member);
         return kept != null && isRefilling(member) ? List.copyOf(kept.values()) : List.of();
+    }
+
+    @Override
+    public OptionalLong deadSinceNanos(NodeIdentity identity) {
+        TrackedMember member = members.find(identity);
+        return member == null || member.isLive() ? OptionalLong.empty() : OptionalLong.of(member.graceSinceNanos());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** What the engine knows about its copies beyond its events, which do not report the end of a transfer. */
 public interface Copies {
@@ -24,6 +25,11 @@ public interface Copies {
     /** {@return the keys of event bus consumers that a reset has dropped, and that may still return} */
     default List<KeyMutation> formerConsumers(NodeIdentity member) {
         return List.of();
+    }
+
+    /** {@return since when a dead member has been dead, here or according to the peers' reports; empty for any other} */
+    default OptionalLong deadSinceNanos(NodeIdentity member) {
+        return OptionalLong.empty();
     }
 
     /** {@return whether heartbeats of both members have arrived, and the last one of {@code member} came first} */
