@@ -5,8 +5,10 @@ import io.gossip.common.internal.status.GroupPort;
 import io.gossip.common.internal.status.StorageAdmin;
 import io.gossip.common.status.ClusterManagerStatus.Problem;
 import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.consistent.internal.node.StaleSeeds;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -15,12 +17,14 @@ record RaftGroupPort(
         RaftGroupMember member,
         BoundedOperationDispatcher operations,
         OrphanedLocks orphans,
+        StaleSeeds staleSeeds,
         RaftDirectory directory,
         StorageAdmin storage)
         implements GroupPort {
     @Override
     public List<Problem> problems() {
-        return Stream.concat(orphans.problem().stream(), directory.problem().stream())
+        return Stream.of(orphans.problem(), directory.problem(), staleSeeds.problem())
+                .flatMap(Optional::stream)
                 .toList();
     }
 

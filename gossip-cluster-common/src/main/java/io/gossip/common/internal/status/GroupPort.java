@@ -8,7 +8,7 @@ import java.util.List;
 
 /** What a node's part in the Raft group offers to the other modules. {@link Ports} has it. Thread-safe, except where stated. */
 public interface GroupPort {
-    /** {@return the problems of orphaned locks and of a full state} It does not involve the node's event loop. */
+    /** {@return the problems of orphaned locks, a full state and stale seeds} It does not involve the node's event loop. */
     List<Problem> problems();
 
     /** {@return the size of the maps and counters in this member's own copy of the state, or 0 if it has none} */
