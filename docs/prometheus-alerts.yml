@@ -22,19 +22,19 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} sees no other live member. Check its seed nodes and network with gossip doctor."
+          summary: "{{ $labels.instance }} sees no other live member. Check its seed nodes and network. With an HTTP API, run gossip doctor."
       - alert: GossipWithoutLeader
         expr: max by (namespace, job, cluster) (gossip_consistent_leaders) != 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "The Raft group of {{ $labels.cluster }} has no leader or more than one, which affects locks, counters and consistent maps. Run gossip group status."
+          summary: "The Raft group of {{ $labels.cluster }} has no leader or more than one, which affects locks, counters and consistent maps. Read the members' logs, or with an admin server, run gossip group status."
       - alert: GossipConsistentDataUnavailable
         expr: gossip_consistent_available == 0
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "Locks, counters and consistent maps fail on {{ $labels.instance }}. Run gossip group status, and check the peer port."
+          summary: "Locks, counters and consistent maps fail on {{ $labels.instance }}. Its log has the reason. Also check the peer port."
       - alert: GossipDiskFailed
         expr: gossip_consistent_disk_failed == 1
         for: 1m
@@ -52,13 +52,13 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The Raft group of {{ $labels.cluster }} has fewer than three live voters, so it cannot tolerate a crash. Run gossip group status."
+          summary: "The Raft group of {{ $labels.cluster }} has fewer than three live voters, so it cannot tolerate a crash. Read the members' logs, or with an admin server, run gossip group status."
       - alert: GossipConsistentDataAlmostFull
         expr: gossip_consistent_used_bytes > 0.8 * gossip_consistent_limit_bytes
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Consistent maps and counters use more than 80 % of max-consistent-bytes on {{ $labels.instance }}. At the limit, writes that add data fail. Raise the limit or store less; gossip group maps lists the size of each map."
+          summary: "Consistent maps and counters use more than 80 % of max-consistent-bytes on {{ $labels.instance }}. At the limit, writes that add data fail. Raise the limit or store less. With an admin server, gossip group maps lists the size of each map."
       - alert: GossipSingletonNotRunning
         expr: max by (namespace, job, cluster, singleton) (gossip_singleton_available) == 0
         for: 2m

@@ -92,7 +92,7 @@ class VoterLossScenarioTest {
                             && operation.returned < recovery.operatorActed())
                     .isNotEmpty()
                     .allSatisfy(operation -> assertThat(operation.failure)
-                            .contains("gossip group status")
+                            .contains("docs/operations/recovery.md")
                             .doesNotContain("gossip group restart"));
             assertThat(recovery.trouble()).contains("quorum-recovery", "gossip group restart");
             assertKeepsEarlyDataAndRaisesTokens(outcome);

@@ -8,6 +8,10 @@ import java.util.List;
 
 /** Derives the health problems of durable consistent data. Any file may be the only copy, so no remedy deletes one. */
 public final class StorageProblems {
+    /** Follows the advice to restart a durable group by the command, because the admin server is off by default. */
+    public static final String WITHOUT_ADMIN_SERVER =
+            ". Without an admin server, call ConsistentData.restart, or set admin-addr at a member that has a directory";
+
     private static final long SLOW_FLUSH_MICROS = 100_000;
 
     private StorageProblems() {}
@@ -41,7 +45,7 @@ public final class StorageProblems {
                     Kind.LOG_PARKED,
                     "This member does not vote, because its consistent-data-dir is an older copy that lacks committed writes."
                             + " Start it with its latest directory. If that is lost, run"
-                            + " 'gossip group restart --url URL --node ID' at the member with the latest log"));
+                            + " 'gossip group restart --url URL --node ID' at the member with the latest log" + WITHOUT_ADMIN_SERVER));
         } else if (log != null && log.use() == Durability.Use.PARKED) {
             problems.add(new Problem(
                     Kind.LOG_PARKED,
@@ -49,7 +53,7 @@ public final class StorageProblems {
                             + log.term() + ", index "
                             + log.index() + ") and does not vote, because other members work in another group."
                             + " To continue with the stored data, run 'gossip group restart --url URL --node ID' at this member."
-                            + " To continue with the other group, run that command at its leader"));
+                            + " To continue with the other group, run that command at its leader" + WITHOUT_ADMIN_SERVER));
         }
         if (!facts.memoryVoters().isEmpty()) {
             problems.add(new Problem(

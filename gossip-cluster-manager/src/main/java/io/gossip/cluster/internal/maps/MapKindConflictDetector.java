@@ -80,7 +80,7 @@ public final class MapKindConflictDetector {
                         + " members, or list the map in setEventualMaps on all members"
                         + (other.isLive()
                                 ? ""
-                                : ". That member is unreachable; if it has stopped, restart this member, or make it"
+                                : ". That member is unreachable; if it has stopped, restart this member, or with an admin server, make it"
                                         + " forget the other with 'gossip remove'"));
             }
         }

@@ -128,7 +128,7 @@ final class Leave {
             } else if (facts.isReplica() && (facts.hasSuccessor() || isOnlyInMemory)) {
                 environment.warn(
                         "This member exits with its Raft vote, so the quorum or consistent maps and counters may be lost."
-                                + " This is normal when the whole cluster stops; otherwise check 'gossip group status'");
+                                + " This is normal when the whole cluster stops; otherwise check the logs of the others for a lost quorum");
             }
             drain.done.complete(null);
         }
@@ -214,7 +214,7 @@ final class Leave {
         String what = "This member stops as a voter of the Raft group " + switcher.group() + " (keep-vote)";
         if (hasGivenUp && kept.hasStayingVoter() && !kept.isFlushed()) {
             environment.warn(what + ", but not all voters that stay have confirmed in time that they have its writes."
-                    + " Keep its consistent-data-dir, start a member with it again, and check 'gossip group status'");
+                    + " Keep its consistent-data-dir, and start a member with it again before you stop another");
         } else {
             environment.info(what + ". Keep its consistent-data-dir, and start a member with it again");
         }
@@ -233,7 +233,7 @@ final class Leave {
                     + " otherwise stop a member only while another one is ready");
         } else if (hasTimedOut && voter != null && voter.hasData()) {
             environment.warn("This member leaves although consistent maps and counters may be lost: no member has"
-                    + " taken its vote in time. Keep the other voters running, and check 'gossip group status'");
+                    + " taken its vote in time. Keep the other voters running, and check their logs for a lost quorum");
         }
     }
 
