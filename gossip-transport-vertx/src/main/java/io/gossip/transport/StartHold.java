@@ -16,8 +16,8 @@ public enum StartHold {
 
     /**
      * The default. Beside members that serve, a new member waits until it has their map entries and the voters of the Raft group
-     * are complete. Without any, it waits while a seed node uses another secret, or while DNS fails or several seed nodes are
-     * silent, unless it reaches a majority of its seed nodes. These waits have no limit. A member that meets nobody, and has one silent
+     * are complete, or those that a quorum in memory lacks have been silent for 35 s. Without any, it waits while a seed node uses another secret, or while DNS fails or several seed nodes are
+     * silent, unless it reaches a majority of its seed nodes. The other waits have no limit. A member that meets nobody, and has one silent
      * seed address or only names without addresses, waits for 30 s. If a running cluster finds a new member whose names have no
      * addresses, it waits until they have some.
      */

@@ -59,11 +59,10 @@ class TwoMembersTest {
 
             Member replacement = start.apply(simulation.addHost("replacement"));
             if (isHeld) {
-                simulation.sleep(Duration.ofMinutes(1));
+                simulation.sleep(Duration.ofSeconds(30));
                 assertThat(replacement.ready().isComplete()).isFalse();
-            } else {
-                simulation.await(replacement.ready());
             }
+            simulation.await(replacement.ready());
             simulation.sleep(Duration.ofSeconds(20));
             assertThat(writes(simulation, survivor))
                     .as("beside its replacement")

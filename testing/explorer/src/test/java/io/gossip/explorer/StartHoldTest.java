@@ -290,8 +290,9 @@ class StartHoldTest {
     }
 
     @Test
-    void aReplacementAfterALostQuorumWaitsUntilTheGroupIsRestarted() {
+    void aReplacementAfterALostDurableQuorumWaitsUntilTheGroupIsRestarted() {
         run(cluster -> {
+            cluster.options.setConsistentDataDir("/data");
             cluster.form();
             cluster.loseQuorum();
             Member added = cluster.start(3);
