@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +17,7 @@ import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.shareddata.Counter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,29 @@ class LostVotersTest {
 
             assertThat(cluster.secondsUntilReady(added)).isLessThan(10);
             assertThat(cluster.increment(added)).isEqualTo(2);
+        });
+    }
+
+    /** Two live members then announce a vote, but are no quorum. */
+    @Test
+    void aLossDuringTheReplacementOfAVoterHoldsNobodyForEver() {
+        run(null, cluster -> {
+            List<Member> followers = cluster.members.stream()
+                    .filter(member -> !cluster.leads(member))
+                    .toList();
+            followers.get(0).host().powerOff();
+            cluster.sleep(10);
+            Member heir = cluster.start();
+            cluster.simulation.await(() -> cluster.simulation.timeline().toString().contains("m3#1 INFO Locks"));
+            cluster.simulation.sleep(ofMillis(10));
+            followers.get(1).host().powerOff();
+            cluster.sleep(5);
+            assertThat(cluster.status(heir).isVoter()).isTrue();
+
+            Member added = cluster.start();
+
+            assertThat(cluster.secondsUntilReady(added)).isBetween(35.0, 40.0);
+            cluster.assertNoQuorumAt(added);
         });
     }
 
@@ -186,7 +211,7 @@ class LostVotersTest {
                 new GossipNodeOptions().setExpectedMembers(3).addSeedNode("members.test:7280");
         final @Nullable String group;
         private final List<Host> hosts;
-        private final List<Member> members = new ArrayList<>();
+        final List<Member> members = new ArrayList<>();
 
         Cluster(Simulation simulation, @Nullable String directory) {
             this.simulation = simulation;
@@ -261,6 +286,10 @@ class LostVotersTest {
 
         GroupStatus status(Member member) {
             return GroupAdmin.status(simulation, member);
+        }
+
+        boolean leads(Member member) {
+            return Objects.requireNonNull(member.node()).self().nodeId().equals(status(member).leader());
         }
 
         void assertNoQuorumAt(Member member) {

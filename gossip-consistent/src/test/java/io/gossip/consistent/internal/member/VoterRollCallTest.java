@@ -39,7 +39,7 @@ class VoterRollCallTest {
         LocalRaftGroupView view = new LocalRaftGroupView(
                 "group", leader, names(voters), names(voters).contains("n"), null, 0, null);
         VoterRollCall.Absences absences =
-                new VoterRollCall.Absences(names(unreachable), Set.copyOf(names(gone)), names(leaving)::contains, voter -> 0, voter -> false);
+                new VoterRollCall.Absences(names(unreachable), Set.copyOf(names(gone)), names(leaving)::contains, voter -> 0, voter -> false, 0);
         VoterRollCall call = new VoterRollCall("n", 3, false);
         names(heard).forEach(voter -> call.heard(voter, view));
 
@@ -48,21 +48,23 @@ class VoterRollCallTest {
         assertThat(call.isOver(view, absences)).isEqualTo(isOverIfPatient);
     }
 
-    /** Only "a" is live, there is no leader, and "x" has left. */
+    /** Only "b" and "c" are silent, there is no leader, and "x" has left. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # voters | b is absent | c is absent | durable | over  | guards the last voter
-            a        | 34999       | 34999       |         | false | true
-            a        | 35000       | 34999       |         | false | false
-            a        | 35000       | 35000       |         | true  | false
-            abc      | 35000       | 35000       |         | true  | false
-            a        | 35000       | 35000       | n       | true  | false
-            a        | 999000      | 999000      | abc     | false | true
-            a        | 999000      | 999000      | a       | false | true
-            a        | 999000      | 999000      | c       | false | true
+            # voters | b is absent | c is absent | outage | durable | over  | guards the last voter
+            a        | 34999       | 34999       | 99000  |         | false | true
+            a        | 35000       | 34999       | 0      |         | false | false
+            a        | 35000       | 35000       | 0      |         | true  | false
+            abc      | 35000       | 35000       | 0      |         | true  | false
+            ad       | 35000       | 35000       | 34999  |         | false | false
+            ad       | 35000       | 35000       | 35000  |         | true  | false
+            a        | 35000       | 35000       | 0      | n       | true  | false
+            a        | 99000       | 99000       | 99000  | abc     | false | true
+            a        | 99000       | 99000       | 99000  | a       | false | true
+            a        | 99000       | 99000       | 99000  | c       | false | true
             """)
     void givesUpOnVotersInMemoryThatAreBehindALongPartition(
-            String voters, long bMillis, long cMillis, String durable, boolean isOver, boolean guards) {
+            String voters, long bMillis, long cMillis, long outageMillis, String durable, boolean isOver, boolean guards) {
         LocalRaftGroupView view = new LocalRaftGroupView("group", null, names(voters), false, null, 0, null);
         Map<String, Long> absentMillis = Map.of("b", bMillis, "c", cMillis);
         VoterRollCall.Absences absences = new VoterRollCall.Absences(
@@ -70,7 +72,8 @@ class VoterRollCallTest {
                 Set.of("x"),
                 voter -> false,
                 voter -> absentMillis.getOrDefault(voter, 0L),
-                names(durable)::contains);
+                names(durable)::contains,
+                outageMillis);
         VoterRollCall call = new VoterRollCall("n", 3, false);
         call.setPatient(true);
 
