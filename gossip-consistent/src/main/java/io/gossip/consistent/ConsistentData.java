@@ -200,7 +200,13 @@ public final class ConsistentData implements GroupPart {
             RaftStorageAdmin storage = new RaftStorageAdmin(joined.monitor(), data.backups, data.operations);
             Ports.setGroup(
                     node,
-                    new RaftGroupPort(data.member, data.operations, data.locks.orphans(), joined.staleSeeds(), data.directory, storage));
+                    new RaftGroupPort(
+                            data.member,
+                            data.operations,
+                            data.locks.orphans(),
+                            joined.staleSeeds(),
+                            data.directory,
+                            storage));
             NodeInternals.of(node).registerGroup(data);
             return data;
         });

@@ -77,7 +77,8 @@ class LostVotersTest {
             followers.get(0).host().powerOff();
             cluster.sleep(10);
             Member heir = cluster.start();
-            cluster.simulation.await(() -> cluster.simulation.timeline().toString().contains("m3#1 INFO Locks"));
+            cluster.simulation.await(
+                    () -> cluster.simulation.timeline().toString().contains("m3#1 INFO Locks"));
             cluster.simulation.sleep(ofMillis(10));
             followers.get(1).host().powerOff();
             cluster.sleep(5);
@@ -272,12 +273,19 @@ class LostVotersTest {
             List<Host> side = List.of(hosts.get(first), hosts.get(second));
             List<Fault> faults = new ArrayList<>();
             for (Host inside : side) {
-                for (Host outside : hosts.stream().filter(host -> !side.contains(host)).toList()) {
+                for (Host outside :
+                        hosts.stream().filter(host -> !side.contains(host)).toList()) {
                     for (Port port : Port.values()) {
                         faults.add(inside.reject(outside, port));
                         faults.add(outside.reject(inside, port));
-                        simulation.network().connections(inside, outside, port).forEach(open -> open.drop(Connection.Direction.BOTH));
-                        simulation.network().connections(outside, inside, port).forEach(open -> open.drop(Connection.Direction.BOTH));
+                        simulation
+                                .network()
+                                .connections(inside, outside, port)
+                                .forEach(open -> open.drop(Connection.Direction.BOTH));
+                        simulation
+                                .network()
+                                .connections(outside, inside, port)
+                                .forEach(open -> open.drop(Connection.Direction.BOTH));
                     }
                 }
             }
@@ -289,7 +297,10 @@ class LostVotersTest {
         }
 
         boolean leads(Member member) {
-            return Objects.requireNonNull(member.node()).self().nodeId().equals(status(member).leader());
+            return Objects.requireNonNull(member.node())
+                    .self()
+                    .nodeId()
+                    .equals(status(member).leader());
         }
 
         void assertNoQuorumAt(Member member) {

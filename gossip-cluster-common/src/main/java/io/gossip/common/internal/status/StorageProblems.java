@@ -45,7 +45,8 @@ public final class StorageProblems {
                     Kind.LOG_PARKED,
                     "This member does not vote, because its consistent-data-dir is an older copy that lacks committed writes."
                             + " Start it with its latest directory. If that is lost, run"
-                            + " 'gossip group restart --url URL --node ID' at the member with the latest log" + WITHOUT_ADMIN_SERVER));
+                            + " 'gossip group restart --url URL --node ID' at the member with the latest log"
+                            + WITHOUT_ADMIN_SERVER));
         } else if (log != null && log.use() == Durability.Use.PARKED) {
             problems.add(new Problem(
                     Kind.LOG_PARKED,
@@ -53,7 +54,8 @@ public final class StorageProblems {
                             + log.term() + ", index "
                             + log.index() + ") and does not vote, because other members work in another group."
                             + " To continue with the stored data, run 'gossip group restart --url URL --node ID' at this member."
-                            + " To continue with the other group, run that command at its leader" + WITHOUT_ADMIN_SERVER));
+                            + " To continue with the other group, run that command at its leader"
+                            + WITHOUT_ADMIN_SERVER));
         }
         if (!facts.memoryVoters().isEmpty()) {
             problems.add(new Problem(

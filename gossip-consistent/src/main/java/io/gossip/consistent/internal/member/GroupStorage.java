@@ -323,7 +323,8 @@ public final class GroupStorage {
 
     private IllegalStateException notStored() {
         return new IllegalStateException("The new Raft group may not have been stored, because "
-                + Objects.requireNonNullElse(failure, "this member has stopped") + ". Check the disk and this member's log");
+                + Objects.requireNonNullElse(failure, "this member has stopped")
+                + ". Check the disk and this member's log");
     }
 
     /** Stores nothing until it has {@linkplain #recover recovered}. After a failed flush, nobody knows what the disk has. */

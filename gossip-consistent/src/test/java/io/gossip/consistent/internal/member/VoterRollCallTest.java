@@ -38,8 +38,8 @@ class VoterRollCallTest {
             boolean isOverIfPatient) {
         LocalRaftGroupView view = new LocalRaftGroupView(
                 "group", leader, names(voters), names(voters).contains("n"), null, 0, null);
-        VoterRollCall.Absences absences =
-                new VoterRollCall.Absences(names(unreachable), Set.copyOf(names(gone)), names(leaving)::contains, voter -> 0, voter -> false, 0);
+        VoterRollCall.Absences absences = new VoterRollCall.Absences(
+                names(unreachable), Set.copyOf(names(gone)), names(leaving)::contains, voter -> 0, voter -> false, 0);
         VoterRollCall call = new VoterRollCall("n", 3, false);
         names(heard).forEach(voter -> call.heard(voter, view));
 
@@ -64,7 +64,13 @@ class VoterRollCallTest {
             a        | 99000       | 99000       | 99000  | c       | false | true
             """)
     void givesUpOnVotersInMemoryThatAreBehindALongPartition(
-            String voters, long bMillis, long cMillis, long outageMillis, String durable, boolean isOver, boolean guards) {
+            String voters,
+            long bMillis,
+            long cMillis,
+            long outageMillis,
+            String durable,
+            boolean isOver,
+            boolean guards) {
         LocalRaftGroupView view = new LocalRaftGroupView("group", null, names(voters), false, null, 0, null);
         Map<String, Long> absentMillis = Map.of("b", bMillis, "c", cMillis);
         VoterRollCall.Absences absences = new VoterRollCall.Absences(
