@@ -19,6 +19,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.AsyncMap;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -204,17 +205,40 @@ class LiteMemberTest {
         });
     }
 
+    /** The lease of the data members is too short for this lock, so they have to wait for the worker itself. */
+    @ParameterizedTest
+    @CsvSource({"STOP, true", "KILL, false", "POWER_OFF, false"})
+    void itsLockEndsBeforeANewGroupFollowsOneThatHasEnded(End end, boolean moves) {
+        for (int seed = 1; seed <= RUNS; seed++) {
+            Fleet.run(seed, fleet -> {
+                fleet.start(3, 0);
+                Duration lease = fleet.options.getLockLease();
+                fleet.options.setLockLease(ofSeconds(20));
+                fleet.start(0, 1);
+                fleet.options.setLockLease(lease);
+                Member worker = fleet.workers.get(0);
+                GossipLock held = fleet.at(worker, LiteMemberTest::lock);
+
+                GossipLock next = fleet.at(restartAllDataMembers(fleet, end, moves), LiteMemberTest::lock);
+
+                assertThat(held.lost().isComplete()).isTrue();
+                assertThat(next.token()).isGreaterThan(held.token());
+                assertThat(fleet.increment(worker)).isOne();
+            });
+        }
+    }
+
     /** The seed name does not lead to the worker, so it has to find the new data members before they bootstrap a group. */
     @ParameterizedTest
-    @CsvSource({"STOP, true", "KILL, false", "KILL, true", "POWER_OFF, false", "POWER_OFF, true"})
-    void itsLockIsNotGrantedAgainWhenAllDataMembersRestart(End end, boolean moves) {
+    @EnumSource(names = {"KILL", "POWER_OFF"})
+    void itsLockIsNotGrantedAgainWhenAllDataMembersCrashAndMove(End end) {
         for (int seed = 1; seed <= RUNS; seed++) {
             Fleet.run(seed, fleet -> {
                 fleet.start(3, 1);
                 Member worker = fleet.workers.get(0);
                 GossipLock held = fleet.at(worker, LiteMemberTest::lock);
 
-                Member restarted = restartAllDataMembers(fleet, end, moves);
+                Member restarted = restartAllDataMembers(fleet, end, true);
 
                 assertThat(fleet.failureAt(restarted, LiteMemberTest::lock)).isInstanceOf(IllegalStateException.class);
                 assertThat(held.lost().isComplete()).isTrue();

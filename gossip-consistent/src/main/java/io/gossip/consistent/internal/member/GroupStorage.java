@@ -245,6 +245,12 @@ public final class GroupStorage {
         }
     }
 
+    /** Drops the group of a member without a directory. */
+    void forget() {
+        requested = null;
+        stored = null;
+    }
+
     /** The retired log stays on the disk, but need not take up memory beside a group that works. */
     private void forgetFound() {
         retired = null;

@@ -86,6 +86,9 @@ public final class ReservedKeys {
     /** Replaces {@link #GROUP} at a lite member, which never votes. */
     public static final String GROUP_CLIENT = GROUP + "-client";
 
+    /** The voters of the last Raft group in memory in which a member has voted. It stays when the member leaves. */
+    public static final String GROUP_VOTERS = GROUP + "-voters";
+
     /** The prefix of a member's state for each cluster singleton that it has deployed. The name of the singleton follows. */
     public static final String SINGLETONS = PREFIX + "singleton/";
 

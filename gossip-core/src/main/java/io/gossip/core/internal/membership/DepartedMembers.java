@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Traffic.</b> Only the {@value #MAX_RELAYED} departed members with the greatest generations are relayed. The others are
  * <i>archived</i>: still listed, but neither in the digest nor probed. A V2 digest is brief only between peers that relay the same
  * members, so the choice follows from replicated facts. A timeout would begin again at each joining member, and a verified crash is
- * known only to those that were there.
+ * known only to those that were there. Former voters of a Raft group in memory come first, because only they show that it has ended.
  *
  * <p><b>Capacity.</b> A full member list gives up a departed or crashed member for a new one.
  */
@@ -58,6 +58,10 @@ public final class DepartedMembers {
 
     private static final Comparator<TrackedMember> OLDEST_FIRST =
             Comparator.comparing(TrackedMember::identity, BY_GENERATION);
+
+    private static final Comparator<TrackedMember> RELAY_ORDER = Comparator.comparing(DepartedMembers::hasVoted)
+            .thenComparing(OLDEST_FIRST)
+            .reversed();
 
     /** Those that are no longer relayed go first, but a member that may be a Raft voter always goes last. */
     private static final Comparator<TrackedMember> REMOVAL_ORDER = Comparator.comparing(DepartedMembers::mayVote)
@@ -113,8 +117,7 @@ public final class DepartedMembers {
         boolean doAllArchiveEarly =
                 archivesEarly(members.self) && live().allMatch(member -> archivesEarly(member.node));
         int departed = 0;
-        for (TrackedMember member :
-                absent.stream().sorted(OLDEST_FIRST.reversed()).toList()) {
+        for (TrackedMember member : absent.stream().sorted(RELAY_ORDER).toList()) {
             int rounds = member.isLeaving() && (doAllArchiveEarly || member.isArchived())
                     ? LEAVING_ROUNDS
                     : SPREADING_ROUNDS;
@@ -184,6 +187,10 @@ public final class DepartedMembers {
 
     private static boolean mayVote(TrackedMember member) {
         return !member.isLeaving() && member.shown().value(ReservedKeys.GROUP).isPresent();
+    }
+
+    private static boolean hasVoted(TrackedMember member) {
+        return member.shown().value(ReservedKeys.GROUP_VOTERS).isPresent();
     }
 
     private boolean hasDeparted(TrackedMember member, long nowNanos) {

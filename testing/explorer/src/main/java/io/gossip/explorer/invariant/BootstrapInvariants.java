@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The rules of the Paxos rounds that choose the initial voters of a group. They follow from the messages that the processes send.
@@ -42,12 +43,15 @@ public final class BootstrapInvariants {
     }
 
     private final Findings findings;
+    private final Predicate<String> isLost;
     private final Map<PaxosBallot, Round> rounds = new HashMap<>();
     private final Map<String, PaxosBallot> promised = new HashMap<>();
     private final Map<String, PaxosBallot> accepted = new HashMap<>();
 
-    public BootstrapInvariants(Findings findings) {
+    /** Creates the rules. The value of a group that {@code isLost} belongs to an earlier instance of Paxos. */
+    public BootstrapInvariants(Findings findings, Predicate<String> isLost) {
         this.findings = findings;
+        this.isLost = isLost;
     }
 
     /** Notes any message of a process. {@code majority} is that of its {@code expected-members}. */
@@ -55,8 +59,12 @@ public final class BootstrapInvariants {
         switch (message) {
             case Promise promise -> {
                 keepPromise(sender, promise.ballot(), message);
+                PaxosBallot last = accepted.getOrDefault(sender, PaxosBallot.NONE);
                 check(
-                        promise.accepted().equals(accepted.getOrDefault(sender, PaxosBallot.NONE)),
+                        promise.accepted().equals(last)
+                                || (promise.accepted().equals(PaxosBallot.NONE)
+                                        && round(last).proposals.stream()
+                                                .anyMatch(value -> isLost.test(value.group()))),
                         sender,
                         message,
                         "hides what it has accepted");

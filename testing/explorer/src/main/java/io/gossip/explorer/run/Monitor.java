@@ -11,6 +11,7 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.explorer.check.Findings;
+import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.invariant.BootstrapInvariants;
@@ -57,9 +58,15 @@ final class Monitor {
         this.findings = findings;
         this.hasConsistentData = scenario.hasConsistentData();
         this.leases = new LeaseInvariants(findings, name -> group(name).hasDiverged());
-        this.bootstrap = new BootstrapInvariants(findings);
+        this.bootstrap = new BootstrapInvariants(findings, this::isLost);
         this.maps = new MapWatch(history, findings, scenario.has(Trait.SMALL_LIMITS));
         this.gossip = new GossipWatch(findings);
+    }
+
+    private boolean isLost(String name) {
+        Group group = history.groups.get(name);
+        double now = cluster.now();
+        return group != null && !group.votersAt(now).haveMajority(voter -> voter.nodeEnded() > now);
     }
 
     /** Follows a process that has just been started. */

@@ -13,8 +13,10 @@ import io.gossip.consistent.internal.message.InitialRaftGroupConfiguration;
 import io.gossip.consistent.internal.message.PaxosBallot;
 import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.check.Findings;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +27,8 @@ class BootstrapInvariantsTest {
     private static final InitialRaftGroupConfiguration VALUE = value(1);
 
     private final Findings findings = new Findings(() -> 0);
-    private final BootstrapInvariants invariants = new BootstrapInvariants(findings);
+    private final Set<String> lost = new HashSet<>();
+    private final BootstrapInvariants invariants = new BootstrapInvariants(findings, lost::contains);
 
     BootstrapInvariantsTest() {
         send("a", new Promise(FIRST, PaxosBallot.NONE, null));
@@ -60,6 +63,17 @@ class BootstrapInvariantsTest {
     @Test
     void aPromiseNamesWhatWasAccepted() {
         assertBreaks("a", new Promise(SECOND, PaxosBallot.NONE, null));
+    }
+
+    @Test
+    void aPromiseMayOmitOnlyTheValueOfALostGroup() {
+        lost.add(VALUE.group());
+        send("a", new Promise(SECOND, PaxosBallot.NONE, null));
+        send("c", new Promise(SECOND, PaxosBallot.NONE, null));
+        send("c", new Accept(SECOND, value(2)));
+        send("a", new Accepted(SECOND));
+
+        assertBreaks("a", new Promise(new PaxosBallot(3, "b"), PaxosBallot.NONE, null));
     }
 
     @Test

@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.consistent.internal.group;
+
+import static io.gossip.consistent.internal.group.RaftGroupNameFormat.lineage;
+import static io.gossip.consistent.internal.group.RaftGroupNameFormat.restarts;
+
+import io.gossip.common.internal.keys.RaftGroupMembershipAnnouncement;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides from one view of the members which groups in memory have certainly ended. A pure function of that view. Not thread-safe.
+ *
+ * <p>A group is <i>lost</i> if more than half of its voters have ended, because a voter in memory never returns. Exactly half is not
+ * enough, since a leader can commit the next configuration without that half. The voters are those of the {@link VoterRoster}s with
+ * the highest index, and a group without a roster is never lost. Silence and refused connections prove nothing.
+ *
+ * <p>A crash can hide a voter's last announcement, so the rosters may lack a change of voters. Any other silent member of the group
+ * may then be a voter, unless the group has gone on without it. A graceful leave hides nothing, so if a majority has left, no later
+ * configuration exists.
+ *
+ * <p>A lost group has <i>ended</i> when nobody is known to have its log, from which an operator could restart it. The groups that it
+ * has replaced have ended with it.
+ */
+public final class GroupFates {
+    /** The view in which no group has ended. */
+    public static final GroupFates NONE = new GroupFates(List.of());
+
+    /** What is known about the process of a member. */
+    public enum Process {
+        LIVE,
+        /** It is silent, has not announced a stop, and this data member has seen it live. */
+        MISSED,
+        SILENT,
+        /** A later generation has been live at its address. */
+        REPLACED,
+        /** It has left the cluster or its group, and all its announcements have arrived. */
+        LEFT;
+
+        boolean isSilent() {
+            return this == MISSED || this == SILENT;
+        }
+
+        boolean hasEnded() {
+            return this == REPLACED || this == LEFT;
+        }
+    }
+
+    /**
+     * A member that uses consistent data, or may have done so.
+     *
+     * @param announcement its last group and role; empty if it has no group
+     */
+    public record Peer(
+            String name,
+            Process process,
+            String announcement,
+            boolean isLite,
+            boolean isDurable,
+            @Nullable VoterRoster roster) {
+        String group() {
+            return RaftGroupMembershipAnnouncement.groupOf(announcement);
+        }
+
+        private boolean votes() {
+            return new RaftGroupMembershipAnnouncement(0, announcement).votes();
+        }
+
+        private boolean hasRoster(String group) {
+            return roster != null && roster.group().equals(group);
+        }
+
+        private boolean isIn(List<String> digests) {
+            return digests.contains(VoterRoster.digest(name));
+        }
+    }
+
+    private final List<Peer> peers;
+    private final Map<String, Boolean> ended = new HashMap<>();
+
+    /** Creates a view. {@code peers} includes this member. */
+    public GroupFates(List<Peer> peers) {
+        this.peers = peers;
+    }
+
+    /** {@return whether a group can never work again, and nobody is known to have its log} */
+    public boolean hasEnded(String group) {
+        return !peers.isEmpty() && ended.computeIfAbsent(group, this::decide);
+    }
+
+    private boolean decide(String group) {
+        return !mayHaveLog(group)
+                && rosters()
+                        .map(VoterRoster::group)
+                        .distinct()
+                        .filter(last -> last.equals(group)
+                                || (lineage(last).equals(lineage(group)) && restarts(last) > restarts(group)))
+                        .anyMatch(last -> isLost(last) && !mayHaveLog(last));
+    }
+
+    /** A voter that this member misses may only be paused. */
+    private boolean mayHaveLog(String group) {
+        List<String> voters = voters(configurations(group));
+        return members(group)
+                .filter(Peer::votes)
+                .anyMatch(peer -> peer.process == Process.LIVE
+                        || (peer.process == Process.MISSED && peer.isIn(voters) && !isAbsent(peer)));
+    }
+
+    /** {@return whether a group can never have a quorum again} */
+    private boolean isLost(String group) {
+        List<List<String>> configurations = configurations(group);
+        if (configurations.isEmpty()) {
+            return false;
+        }
+        List<String> voters = voters(configurations);
+        if (peers.stream().anyMatch(peer -> peer.isDurable && (peer.group().equals(group) || peer.isIn(voters)))) {
+            return false;
+        }
+        List<Peer> others = members(group)
+                .filter(peer -> !peer.isLite && !peer.process.hasEnded() && !peer.isIn(voters) && !isAbsent(peer))
+                .toList();
+        if (others.stream().anyMatch(peer -> peer.votes() && !peer.hasRoster(group))) {
+            return false; // it has a release without rosters, so the last ones are outdated
+        }
+        boolean mayHaveOtherVoters = others.stream().anyMatch(peer -> peer.process.isSilent());
+        return lastRosters(group).stream().anyMatch(VoterRoster::isLost)
+                || haveMajorities(configurations, peer -> peer.process == Process.LEFT && peer.hasRoster(group))
+                || (haveMajorities(configurations, peer -> peer.process.hasEnded()) && !mayHaveOtherVoters);
+    }
+
+    private List<List<String>> configurations(String group) {
+        return lastRosters(group).stream()
+                .flatMap(roster -> Stream.of(roster.committed(), roster.latest()))
+                .distinct()
+                .toList();
+    }
+
+    private static List<String> voters(List<List<String>> configurations) {
+        return configurations.stream().flatMap(List::stream).toList();
+    }
+
+    private boolean haveMajorities(List<List<String>> configurations, Predicate<Peer> counts) {
+        Set<String> counted = peers.stream()
+                .filter(counts)
+                .map(peer -> VoterRoster.digest(peer.name))
+                .collect(Collectors.toSet());
+        return configurations.stream()
+                .allMatch(
+                        voters -> 2 * voters.stream().filter(counted::contains).count() > voters.size());
+    }
+
+    private Stream<Peer> members(String group) {
+        return peers.stream().filter(peer -> peer.group().equals(group));
+    }
+
+    private Stream<VoterRoster> rosters() {
+        return peers.stream().map(Peer::roster).filter(Objects::nonNull);
+    }
+
+    private List<VoterRoster> lastRosters(String group) {
+        List<VoterRoster> all =
+                rosters().filter(roster -> roster.group().equals(group)).toList();
+        long index = all.stream().mapToLong(VoterRoster::index).max().orElse(0);
+        return all.stream().filter(roster -> roster.index() == index).toList();
+    }
+
+    /** {@return whether the last rosters of a group in a member's lineage list that member as absent} */
+    private boolean isAbsent(Peer peer) {
+        return rosters()
+                .map(VoterRoster::group)
+                .distinct()
+                .filter(group -> lineage(group).equals(lineage(peer.group())))
+                .flatMap(group -> lastRosters(group).stream())
+                .anyMatch(roster -> peer.isIn(roster.absent()));
+    }
+
+    /** {@return the data members that had fallen silent before their group ended} They are no sign of another majority. */
+    public Set<String> writtenOff() {
+        return peers.stream()
+                .filter(peer -> peer.process.isSilent() && hasEnded(peer.group()) && isAbsent(peer))
+                .map(Peer::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** {@return whether a member that may be running announces a group that has ended} It may still hold that group's locks. */
+    public boolean hasSurvivors() {
+        return peers.stream().anyMatch(peer -> !peer.process.hasEnded() && hasEnded(peer.group()));
+    }
+
+    /** {@return the live members that still announce a group that has ended} */
+    public List<String> lingering() {
+        return peers.stream()
+                .filter(peer -> peer.process == Process.LIVE && hasEnded(peer.group()))
+                .map(Peer::name)
+                .toList();
+    }
+
+    /**
+     * {@return the roster that tells others of the loss of a group; empty if it is not lost} Nobody can become its voter any more, so
+     * all other members that are not live are absent.
+     *
+     * @param group null for any group of whose lineage a member may be running
+     */
+    public Optional<VoterRoster> loss(@Nullable String group) {
+        return rosters()
+                .map(VoterRoster::group)
+                .distinct()
+                .filter(name -> group == null ? hasRunningRelative(name) : group.equals(name))
+                .filter(this::isLost)
+                .min(Comparator.naturalOrder())
+                .map(this::lostRoster);
+    }
+
+    private boolean hasRunningRelative(String group) {
+        return peers.stream()
+                .anyMatch(peer ->
+                        !peer.process.hasEnded() && lineage(peer.group()).equals(lineage(group)));
+    }
+
+    private VoterRoster lostRoster(String group) {
+        List<VoterRoster> last = lastRosters(group);
+        List<String> voters =
+                voters(configurations(group)).stream().distinct().sorted().toList();
+        List<String> absent = Stream.concat(
+                        last.stream().flatMap(roster -> roster.absent().stream()),
+                        notLive(peer -> peer.process.hasEnded() || !peer.isIn(voters)).stream())
+                .distinct()
+                .sorted()
+                .limit(VoterRoster.MAX_ABSENT)
+                .toList();
+        return new VoterRoster(group, last.getFirst().index(), true, voters, voters, absent);
+    }
+
+    /**
+     * {@return the digests of the data members that a leader lists as absent} Later members cannot know that a member was replaced
+     * once its successor has gone too, so those are included if there is room.
+     */
+    public List<String> notLive() {
+        return notLive(peer -> true);
+    }
+
+    private List<String> notLive(Predicate<Peer> filter) {
+        return Stream.concat(
+                        peers.stream().filter(peer -> peer.process.isSilent()),
+                        peers.stream().filter(peer -> peer.process == Process.REPLACED))
+                .filter(peer -> !peer.isLite && !peer.announcement.isEmpty() && filter.test(peer))
+                .limit(VoterRoster.MAX_ABSENT)
+                .map(peer -> VoterRoster.digest(peer.name))
+                .sorted()
+                .toList();
+    }
+}
