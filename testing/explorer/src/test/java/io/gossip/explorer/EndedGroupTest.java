@@ -84,10 +84,9 @@ class EndedGroupTest {
         });
     }
 
-    /** The third member has the last log. */
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
-        "NONE, STOP, 012",
         "NONE, STOP, 021",
         "NONE, STOP, 102",
         "NONE, STOP, 120",
@@ -95,15 +94,19 @@ class EndedGroupTest {
         "NONE, STOP, 210",
         "NONE, KILL, 012",
         "NONE, KILL, 021",
-        "NONE, KILL, 201",
         "NONE, MOVE, 012",
-        "PLAIN_SEED, MOVE, 012",
         "PLAIN_SEED, MOVE, 201",
         "PLAIN_SEED, KILL, 021",
         "LITE, STOP, 012",
-        "LITE, KILL, 201",
-        "LITE, MOVE, 021"
+        "LITE, KILL, 201"
     })
+    void theOrderOfARollingRestartDoesNotMatter(Bystander bystander, Restart restart, String order) {
+        aRollingRestartRepairsAGroupThatHasLostTwoVoters(bystander, restart, order);
+    }
+
+    /** The third member has the last log. */
+    @ParameterizedTest
+    @CsvSource({"NONE, STOP, 012", "NONE, KILL, 201", "PLAIN_SEED, MOVE, 012", "LITE, MOVE, 021"})
     void aRollingRestartRepairsAGroupThatHasLostTwoVoters(Bystander bystander, Restart restart, String order) {
         Fleet.run(SEED, fleet -> {
             GossipLock held = loseTwoVoters(fleet, bystander);
@@ -144,6 +147,24 @@ class EndedGroupTest {
             restartTogether(fleet, Restart.KILL);
 
             assertNewGroupWorks(fleet, held);
+        });
+    }
+
+    /** The crashed members still announce the first group when no process is left that proves its end. */
+    @Test
+    void theMembersOfAnEndedGroupBlockNoLaterGroupEither() {
+        Fleet.run(SEED, fleet -> {
+            form(fleet, Bystander.PLAIN_SEED, 3);
+            fleet.start(0, 1);
+            fleet.workers.remove(0).kill();
+            fleet.data.remove(2).host().powerOff();
+
+            for (int i = 0; i < 3; i++) {
+                GossipLock held = fleet.simulation.await(lock(fleet.data.get(0)));
+                fleet.simulation.sleep(ofSeconds(3));
+                restartTogether(fleet, i == 1 ? Restart.MOVE : Restart.KILL);
+                assertNewGroupWorks(fleet, held).release();
+            }
         });
     }
 
@@ -351,7 +372,7 @@ class EndedGroupTest {
         }
     }
 
-    private static void assertNewGroupWorks(Fleet fleet, GossipLock former) {
+    private static GossipLock assertNewGroupWorks(Fleet fleet, GossipLock former) {
         fleet.data.forEach(member -> fleet.simulation.await(member.ready()));
         GossipLock next = fleet.simulation.await(lock(fleet.data.get(0)));
 
@@ -362,6 +383,7 @@ class EndedGroupTest {
         List<Member> all =
                 Stream.concat(fleet.data.stream(), fleet.workers.stream()).toList();
         assertThat(all.stream().map(fleet::increment).toList()).startsWith(1L).endsWith((long) all.size());
+        return next;
     }
 
     private static List<Fault> hide(

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * configuration exists.
  *
  * <p>A lost group has <i>ended</i> when nobody is known to have its log, from which an operator could restart it. The groups that it
- * has replaced have ended with it.
+ * has replaced have ended with it. A crashed member announces its group for longer than that evidence lasts, so the rosters of later
+ * groups carry the conclusion on.
  */
 public final class GroupFates {
     /** The view in which no group has ended. */
@@ -98,13 +99,22 @@ public final class GroupFates {
     }
 
     private boolean decide(String group) {
-        return !mayHaveLog(group)
-                && rosters()
-                        .map(VoterRoster::group)
-                        .distinct()
-                        .filter(last -> last.equals(group)
-                                || (lineage(last).equals(lineage(group)) && restarts(last) > restarts(group)))
+        if (group.isEmpty() || mayHaveLog(group)) {
+            return false;
+        }
+        String digest = VoterRoster.digest(group);
+        return rosters().anyMatch(roster -> roster.ended().contains(digest))
+                || lineageOf(group)
+                        .filter(last -> last.equals(group) || restarts(last) > restarts(group))
                         .anyMatch(last -> isLost(last) && !mayHaveLog(last));
+    }
+
+    /** {@return the groups of one lineage that have rosters} */
+    private Stream<String> lineageOf(String group) {
+        return rosters()
+                .map(VoterRoster::group)
+                .distinct()
+                .filter(other -> lineage(other).equals(lineage(group)));
     }
 
     /** A voter that this member misses may only be paused. */
@@ -176,18 +186,16 @@ public final class GroupFates {
 
     /** {@return whether the last rosters of a group in a member's lineage list that member as absent} */
     private boolean isAbsent(Peer peer) {
-        return rosters()
-                .map(VoterRoster::group)
-                .distinct()
-                .filter(group -> lineage(group).equals(lineage(peer.group())))
+        return lineageOf(peer.group())
                 .flatMap(group -> lastRosters(group).stream())
                 .anyMatch(roster -> peer.isIn(roster.absent()));
     }
 
-    /** {@return the data members that had fallen silent before their group ended} They are no sign of another majority. */
+    /** {@return the silent members of ended groups without which a group has gone on} They are no sign of another majority. */
     public Set<String> writtenOff() {
         return peers.stream()
-                .filter(peer -> peer.process.isSilent() && hasEnded(peer.group()) && isAbsent(peer))
+                .filter(peer -> peer.process.isSilent() && hasEnded(peer.group()))
+                .filter(peer -> rosters().anyMatch(roster -> peer.isIn(roster.absent())))
                 .map(Peer::name)
                 .collect(Collectors.toSet());
     }
@@ -195,6 +203,19 @@ public final class GroupFates {
     /** {@return whether a member that may be running announces a group that has ended} It may still hold that group's locks. */
     public boolean hasSurvivors() {
         return peers.stream().anyMatch(peer -> !peer.process.hasEnded() && hasEnded(peer.group()));
+    }
+
+    /** {@return the digests of the other groups that have ended, and that have {@linkplain #hasSurvivors survivors}} */
+    public List<String> endedBeside(String group) {
+        return peers.stream()
+                .filter(peer -> !peer.process.hasEnded())
+                .map(Peer::group)
+                .distinct()
+                .filter(other -> !other.equals(group) && hasEnded(other))
+                .map(VoterRoster::digest)
+                .sorted()
+                .limit(VoterRoster.MAX_LISTED)
+                .toList();
     }
 
     /** {@return the live members that still announce a group that has ended} */
@@ -209,7 +230,7 @@ public final class GroupFates {
      * {@return the roster that tells others of the loss of a group; empty if it is not lost} Nobody can become its voter any more, so
      * all other members that are not live are absent.
      *
-     * @param group null for any group of whose lineage a member may be running
+     * @param group null for the latest group of whose lineage a member may be running
      */
     public Optional<VoterRoster> loss(@Nullable String group) {
         return rosters()
@@ -217,7 +238,7 @@ public final class GroupFates {
                 .distinct()
                 .filter(name -> group == null ? hasRunningRelative(name) : group.equals(name))
                 .filter(this::isLost)
-                .min(Comparator.naturalOrder())
+                .max(Comparator.comparingInt(RaftGroupNameFormat::restarts).thenComparing(Comparator.naturalOrder()))
                 .map(this::lostRoster);
     }
 
@@ -236,9 +257,9 @@ public final class GroupFates {
                         notLive(peer -> peer.process.hasEnded() || !peer.isIn(voters)).stream())
                 .distinct()
                 .sorted()
-                .limit(VoterRoster.MAX_ABSENT)
+                .limit(VoterRoster.MAX_LISTED)
                 .toList();
-        return new VoterRoster(group, last.getFirst().index(), true, voters, voters, absent);
+        return new VoterRoster(group, last.getFirst().index(), true, voters, voters, absent, endedBeside(group));
     }
 
     /**
@@ -254,7 +275,7 @@ public final class GroupFates {
                         peers.stream().filter(peer -> peer.process.isSilent()),
                         peers.stream().filter(peer -> peer.process == Process.REPLACED))
                 .filter(peer -> !peer.isLite && !peer.announcement.isEmpty() && filter.test(peer))
-                .limit(VoterRoster.MAX_ABSENT)
+                .limit(VoterRoster.MAX_LISTED)
                 .map(peer -> VoterRoster.digest(peer.name))
                 .sorted()
                 .toList();

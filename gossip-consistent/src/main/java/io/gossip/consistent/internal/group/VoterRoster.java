@@ -15,24 +15,31 @@ import java.util.regex.Pattern;
  * @param committed the voters of the committed configuration
  * @param latest the voters of the latest configuration in its log
  * @param absent the silent data members without which the group has gone on
+ * @param ended the other groups that have ended, and that members which may be running still announce. They appear as digests too
  */
 public record VoterRoster(
-        String group, long index, boolean isLost, List<String> committed, List<String> latest, List<String> absent) {
-    /** Further silent members are taken for possible voters. */
-    public static final int MAX_ABSENT = 64;
+        String group,
+        long index,
+        boolean isLost,
+        List<String> committed,
+        List<String> latest,
+        List<String> absent,
+        List<String> ended) {
+    /** The length of each list. Further silent members are taken for possible voters. */
+    public static final int MAX_LISTED = 64;
 
-    private static final String DIGESTS = "((?:[0-9a-z]{1,13},?){0," + MAX_ABSENT + "}+)";
+    private static final String DIGESTS = " ((?:[0-9a-z]{1,13},?){0," + MAX_LISTED + "}+)";
     private static final Pattern VALUE =
-            Pattern.compile("([0-9a-z-]{1,40}) ([0-9]{1,18}) (lost|open) " + DIGESTS + " " + DIGESTS + " " + DIGESTS);
+            Pattern.compile("([0-9a-z-]{1,40}) ([0-9]{1,18}) (lost|open)" + DIGESTS.repeat(4));
 
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    /** {@return the 64-bit FNV-1a hash of the UTF-16 code units of a member's name, in base 36} */
-    public static String digest(String member) {
+    /** {@return the 64-bit FNV-1a hash of the UTF-16 code units of a name, in base 36} */
+    public static String digest(String name) {
         long hash = FNV_OFFSET;
-        for (int i = 0; i < member.length(); i++) {
-            hash = (hash ^ member.charAt(i)) * FNV_PRIME;
+        for (int i = 0; i < name.length(); i++) {
+            hash = (hash ^ name.charAt(i)) * FNV_PRIME;
         }
         return Long.toUnsignedString(hash, Character.MAX_RADIX);
     }
@@ -46,7 +53,8 @@ public record VoterRoster(
                 isLost ? "lost" : "open",
                 String.join(",", committed),
                 String.join(",", latest),
-                String.join(",", absent));
+                String.join(",", absent),
+                String.join(",", ended));
     }
 
     /** {@return the parsed value; empty if it is malformed} */
@@ -59,7 +67,8 @@ public record VoterRoster(
                         parts.group(3).equals("lost"),
                         digests(parts.group(4)),
                         digests(parts.group(5)),
-                        digests(parts.group(6))));
+                        digests(parts.group(6)),
+                        digests(parts.group(7))));
     }
 
     private static List<String> digests(String list) {

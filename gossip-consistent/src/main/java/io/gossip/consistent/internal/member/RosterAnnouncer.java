@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.member;
 
+import io.gossip.consistent.internal.group.GroupFates;
 import io.gossip.consistent.internal.group.RaftMemberEnvironment;
 import io.gossip.consistent.internal.group.VoterRoster;
 import io.gossip.consistent.internal.server.RaftReplicaServer;
@@ -35,13 +36,18 @@ final class RosterAnnouncer {
             return;
         }
         List<String> absent = former == null ? List.of() : former.absent();
-        boolean leads = self.equals(replica.leader());
-        if (leads || !absent.isEmpty()) {
-            List<String> notLive = environment.fates().notLive();
-            absent = leads ? notLive : notLive.stream().filter(absent::contains).toList();
+        List<String> ended = former == null ? List.of() : former.ended();
+        if (self.equals(replica.leader())) {
+            GroupFates fates = environment.fates();
+            absent = fates.notLive();
+            ended = fates.endedBeside(replica.group());
+        } else if (!absent.isEmpty()) {
+            absent = environment.fates().notLive().stream()
+                    .filter(absent::contains)
+                    .toList();
         }
         announce(new VoterRoster(
-                replica.group(), index, false, digests(replica.voters()), digests(replica.electors()), absent));
+                replica.group(), index, false, digests(replica.voters()), digests(replica.electors()), absent, ended));
     }
 
     /** Announces the loss of this member's group, or without one that of an earlier group. Must be called at each tick. */
@@ -52,7 +58,7 @@ final class RosterAnnouncer {
         } else if (former != null && former.isLost() && former.group().equals(group)) {
             // A starting member has concluded that from the first keys that arrived.
             announce(new VoterRoster(
-                    former.group(), former.index(), false, former.committed(), former.latest(), List.of()));
+                    former.group(), former.index(), false, former.committed(), former.latest(), List.of(), List.of()));
         }
     }
 

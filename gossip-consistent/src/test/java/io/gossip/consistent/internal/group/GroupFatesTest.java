@@ -36,7 +36,8 @@ class GroupFatesTest {
                         words.contains("lost"),
                         digests(parts[1]),
                         digests(parts[Math.min(2, parts.length - 1)]),
-                        digests(parts.length > 3 ? parts[3] : "")))
+                        digests(parts.length > 3 ? parts[3] : ""),
+                        words.contains("remembers") ? List.of(VoterRoster.digest(GROUP)) : List.of()))
                 .findFirst()
                 .orElse(null);
         return new GroupFates.Peer(
@@ -97,6 +98,8 @@ class GroupFatesTest {
             false, a live votes 1/abc; b silent votes; c left successor 1/c
             false, a silent votes 1/abc; b silent votes; c silent successor votes 1/c
             false, a silent votes 1/abc; b silent votes; c left rival 1/c
+            true,  a silent votes; c left rival 1/c remembers
+            false, a live votes; c left rival 1/c remembers
             """)
     void aGroupHasEndedOnlyOnCertainEvidence(boolean hasEnded, String members) {
         assertThat(fates(members).hasEnded(GROUP)).isEqualTo(hasEnded);
@@ -127,15 +130,24 @@ class GroupFatesTest {
     }
 
     @Test
+    void aMemberWithoutAGroupReportsTheLastLossOfALineage() {
+        assertThat(fates("a left 1/a; b left successor 1/b; c silent successor lite")
+                        .loss(null))
+                .map(VoterRoster::group)
+                .contains(SUCCESSOR);
+    }
+
+    @Test
     void aRosterIsReadAsItWasWritten() {
-        VoterRoster roster = new VoterRoster(SUCCESSOR, 7, true, digests("ab"), digests("abc"), List.of());
+        VoterRoster roster =
+                new VoterRoster(SUCCESSOR, 7, true, digests("ab"), digests("abc"), List.of(), digests("g"));
 
         assertThat(VoterRoster.read(roster.write())).contains(roster);
         assertThat(VoterRoster.digest("a")).isEqualTo(Long.toUnsignedString(0xaf63dc4c8601ec8cL, 36));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0-g 1 open a a", "0-g x open a a ", "0-g 1 gone a a ", "0-g 1 open A a "})
+    @ValueSource(strings = {"", "0-g 1 open a a a", "0-g x open a a a a", "0-g 1 gone a a a a", "0-g 1 open A a a a"})
     void aMalformedRosterIsIgnored(String value) {
         assertThat(VoterRoster.read(value)).isEmpty();
     }
