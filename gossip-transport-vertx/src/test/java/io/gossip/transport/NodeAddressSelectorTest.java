@@ -249,14 +249,18 @@ class NodeAddressSelectorTest {
                 .isInstanceOf(BindException.class);
     }
 
-    @Test
-    void tenCopiesTakeTheSeedsPortAndThoseAfterIt() {
-        assertThat(IntStream.range(0, 10).mapToObj(i -> Waiting.result(start(seeded("members:7280"), MANAGER))))
+    @ParameterizedTest
+    @CsvSource({"7280, 19580", "53226, 65526", "53227, 40927"})
+    void theSeedsPortGivesWayToTenDistantOnes(int seedPort, int firstSpare) {
+        String seed = "members:" + seedPort;
+        assertThat(Waiting.result(start(seeded(seed), MANAGER)).listenAddress().port())
+                .isEqualTo(seedPort);
+        assertThat(IntStream.range(0, 10).mapToObj(i -> Waiting.result(start(seeded(seed), MANAGER))))
                 .map(node -> node.self().gossipAddress().port())
-                .isEqualTo(IntStream.range(7280, 7290).boxed().toList());
-        assertThat(Waiting.failure(start(seeded("members:7280"), MANAGER)))
+                .isEqualTo(IntStream.range(firstSpare, firstSpare + 10).boxed().toList());
+        assertThat(Waiting.failure(start(seeded(seed), MANAGER)))
                 .isInstanceOf(BindException.class)
-                .hasMessageContainingAll("10.1.0.7:7280", "10.1.0.7:7289");
+                .hasMessageContainingAll("10.1.0.7:" + seedPort, "10.1.0.7:" + (firstSpare + 9));
     }
 
     @ParameterizedTest

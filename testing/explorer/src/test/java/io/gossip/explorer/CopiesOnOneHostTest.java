@@ -63,9 +63,9 @@ class CopiesOnOneHostTest {
             members.addAll(copies(5, () -> far.startNode(options)));
             awaitCluster(simulation, members);
 
-            assertThat(ports(members.subList(0, 5))).containsExactlyInAnyOrder(7280, 7281, 7282, 7283, 7284);
+            assertThat(ports(members.subList(0, 5))).containsExactlyInAnyOrder(7280, 19580, 19581, 19582, 19583);
             assertThat(log(simulation))
-                    .anyMatch(line -> line.contains(":7281/udp") && line.contains("7280 was in use"));
+                    .anyMatch(line -> line.contains(":19580/udp") && line.contains("7280 was in use"));
 
             for (int round = 0; round < 4; round++) {
                 Member holder = holder(simulation, members, near);
@@ -75,6 +75,45 @@ class CopiesOnOneHostTest {
                 members.add(simulation.addHost("late" + round).startNode(options));
                 awaitCluster(simulation, members);
             }
+        });
+    }
+
+    @Test
+    void aCopyLeavesTheNextPortToAnotherClusterWhoseSeedRestarts() {
+        Simulation.run(1, simulation -> {
+            Host shared = simulation.addHost("shared");
+            GossipNodeOptions shop = options("a", shared).setClusterId("shop");
+            GossipNodeOptions billing =
+                    options("b").addSeedNode(shared.address() + ":7281").setClusterId("billing");
+            Member first = shared.startNode(shop);
+            Member seed = shared.startNode(billing);
+            Member remote = simulation.addHost("far").startNode(billing);
+            awaitCluster(simulation, List.of(seed, remote));
+
+            simulation.await(seed.stop());
+            awaitCluster(simulation, List.of(first, shared.startNode(shop)));
+
+            awaitCluster(simulation, List.of(shared.startNode(billing), remote));
+        });
+    }
+
+    @Test
+    void theFirstOfTenCopiesRestartsAfterAnotherHasTakenOverItsPort() {
+        Simulation.run(1, simulation -> {
+            Host near = simulation.addHost("near");
+            GossipNodeOptions options = options("a", near);
+            List<Member> members = copies(10, () -> near.startNode(options));
+            awaitCluster(simulation, members);
+            Member first = holder(simulation, members, near);
+            members.remove(first);
+            simulation.await(first.stop());
+            simulation.sleep(ofSeconds(5));
+            Member heir = holder(simulation, members, near);
+
+            members.add(near.startNode(options));
+
+            awaitCluster(simulation, members);
+            assertThat(holder(simulation, members, near)).isSameAs(heir);
         });
     }
 

@@ -30,8 +30,8 @@ public final class FirstFreeAddressBinder {
                 return bind(vertx, transport, candidates, index + 1);
             }
             BindException all = new BindException(
-                    "Cannot listen on any of the " + candidates.size() + " UDP addresses from "
-                            + candidates.get(0) + " to " + candidates.get(index) + ": "
+                    "Cannot listen on UDP " + candidates.get(0) + ", nor on the addresses from " + candidates.get(1)
+                            + " to " + candidates.get(index) + ": "
                             + ErrorTextSanitizer.oneLine(Objects.requireNonNullElse(failure.getCause(), failure))
                             + ". If other members on this machine use them all, stop one, or set"
                             + " listenAddress (GOSSIP_GOSSIP_ADDR) to HOST:PORT with a free port, and give this member a seed");

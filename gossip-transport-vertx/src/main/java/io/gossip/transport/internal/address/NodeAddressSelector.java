@@ -226,7 +226,7 @@ public final class NodeAddressSelector {
         if (pinned != null || AddressSelectionRules.ip(first).isLoopbackAddress()) {
             return List.of();
         }
-        return SparePorts.from(first.port())
+        return SparePorts.forSeedPort(first.port())
                 .mapToObj(port -> GossipAddress.of(first.ip(), port))
                 .filter(address -> !chosen.contains(address))
                 .toList();
