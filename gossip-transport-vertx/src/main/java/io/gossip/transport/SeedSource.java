@@ -10,6 +10,7 @@ import java.util.List;
  *
  * <p>A node asks at its start, then every {@linkplain GossipNodeOptions#setSeedRefreshMillis refresh interval}, and sooner while it
  * is alone. It also asks, at most once a second, when the member at a supplied address ends or an unknown node responds.
+ * While a seed address belongs to no known member, about one member of the cluster asks every 2 s.
  * Each result replaces the previous one. If the source throws, fails or takes more than 10 s, the node logs a warning,
  * keeps the previous seeds and asks again later. A late result is used when it arrives, unless there is a newer one.
  *

@@ -215,6 +215,10 @@ public final class Machine {
         return udpPorts.containsKey(port);
     }
 
+    public int udpSocketCount() {
+        return udpPorts.size();
+    }
+
     Map<Integer, UdpSocket> udpPorts() {
         return udpPorts;
     }

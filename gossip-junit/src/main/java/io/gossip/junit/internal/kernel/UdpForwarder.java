@@ -6,29 +6,34 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
-/** Forwards a UDP port as a load balancer or NAT does: each client gets a port of its own, and replies come from the forwarded one. */
+/**
+ * Forwards a UDP port as a load balancer or NAT does. Each address and port of a client gets a port of its own and keeps its backend,
+ * and replies come from the forwarded port.
+ */
 public final class UdpForwarder {
     private final Machine machine;
-    private final InetSocketAddress target;
+    private final UnaryOperator<InetSocketAddress> chooseBackend;
     private final UdpSocket front;
     private final Map<InetSocketAddress, UdpSocket> clients = new HashMap<>();
+    private final Map<InetSocketAddress, InetSocketAddress> backends = new HashMap<>();
 
-    private UdpForwarder(Machine machine, InetSocketAddress target) {
+    private UdpForwarder(Machine machine, int port, UnaryOperator<InetSocketAddress> chooseBackend) {
         this.machine = machine;
-        this.target = target;
-        this.front = bind(target.getPort(), this::forward);
+        this.chooseBackend = chooseBackend;
+        this.front = bind(port, this::forward);
     }
 
-    /** Makes a machine forward the port of the target, for the rest of the simulation. */
-    public static void start(Machine machine, InetSocketAddress target) {
-        var _ = new UdpForwarder(machine, target); // its socket keeps it
+    /** Makes a machine forward a port for the rest of the simulation. The function gets each new client. */
+    public static void start(Machine machine, int port, UnaryOperator<InetSocketAddress> chooseBackend) {
+        var _ = new UdpForwarder(machine, port, chooseBackend); // its socket keeps it
     }
 
     private void forward() {
         UdpSocket.Datagram request = front.read();
         UdpSocket back = clients.computeIfAbsent(request.sender(), client -> bind(0, () -> reply(client)));
-        send(back, request.bytes(), target);
+        send(back, request.bytes(), backends.computeIfAbsent(request.sender(), chooseBackend));
     }
 
     private void reply(InetSocketAddress client) {

@@ -148,6 +148,10 @@ public final class Host {
         return machine.currentTimeMillis();
     }
 
+    public int udpSocketCount() {
+        return machine.udpSocketCount();
+    }
+
     Machine machine() {
         return machine;
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -139,8 +140,16 @@ public final class Network {
 
     /** Makes a host without a member forward the default gossip port to another, as a load balancer or NAT does. */
     public void forwardGossip(Host front, Host target) {
+        balanceGossip(front, client -> target);
+    }
+
+    /** Like {@link #forwardGossip}, but asks for the backend of each new address and port of a client, which then keeps it. */
+    public void balanceGossip(Host front, Function<InetSocketAddress, Host> chooseBackend) {
         UdpForwarder.start(
-                front.machine(), new InetSocketAddress(target.machine().address(), Host.GOSSIP_PORT));
+                front.machine(),
+                Host.GOSSIP_PORT,
+                client -> new InetSocketAddress(
+                        chooseBackend.apply(client).machine().address(), Host.GOSSIP_PORT));
     }
 
     /** {@return the size of all UDP and TCP packets so far, with their headers} */

@@ -44,6 +44,7 @@ import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.security.SharedSecretManager;
 import io.gossip.transport.internal.socket.DualStackTransport;
+import io.gossip.transport.internal.socket.FlowTransport;
 import io.gossip.transport.internal.socket.PortProbeFilteringTransport;
 import io.gossip.transport.internal.socket.SocketReopenSupervisor;
 import io.gossip.transport.internal.startup.ClusterManagerAddressHints;
@@ -100,6 +101,7 @@ public final class NodeStarter {
     private final @Nullable FaultTolerantSeedFetcher seedPoller;
     private final NodeAddressSelector addresses;
     private final SeedPortTransport seedPorts;
+    private final FlowTransport flows;
     private final SecretRule secretRule;
     private final boolean isInMemory;
     private final Logger logger = VertxAwareLoggerFactory.named("io.gossip.transport.GossipNode");
@@ -133,8 +135,8 @@ public final class NodeStarter {
         this.secretRule = new SecretRule(context.vertx(), NodeOptionTable.OPTIONS);
         this.isInMemory = MaybeInMemory.test(transport);
         this.unencrypted = transport;
-        this.transport =
-                new PortProbeFilteringTransport(new DualStackTransport(seedPorts, addresses::isDualStack, logger));
+        this.flows = new FlowTransport(new DualStackTransport(seedPorts, addresses::isDualStack, logger));
+        this.transport = new PortProbeFilteringTransport(flows);
     }
 
     /** Starts a node with the clock, the name resolver and the routes of its environment. */
@@ -418,7 +420,18 @@ public final class NodeStarter {
         seeds.watch(found -> addresses.recheck(
                 engine.config().self().gossipAddress(), found, warning -> logger.log(Level.WARNING, warning)));
         NodeRuntime runtime = new NodeRuntime(
-                context, options, engine, members, socket, seeds, addresses, random.split(), memory, port, logger);
+                context,
+                options,
+                engine,
+                members,
+                socket,
+                flows,
+                seeds,
+                addresses,
+                random.split(),
+                memory,
+                port,
+                logger);
         EngineDriver driver = runtime.driver();
         Future<Void> ended = runtime.shutdown().ended();
         if (port != null) {
