@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * The name servers in {@code resolv.conf}, which are asked why a lookup has failed. They never supply an address.
  *
  * <p>This class sends its own queries (RFC 1035). Netty's resolver reports REFUSED like an empty answer, keeps only the cause of the
- * last search domain, and turns to public servers if the machine has none.
+ * last search domain, and turns to public servers if the machine has none. Its decoder takes a response that is cut off for an empty one.
  *
  * <p><b>Threads:</b> immutable. Queries block.
  *
