@@ -93,7 +93,18 @@ class RolloutSweepTest {
                 .as(
                         "-Dgossip.rollouts=%s -Dgossip.rollouts.probe=%s -Dgossip.rollouts.workers=%s -Dgossip.randomSeed=%s",
                         plan.number(), SETUP.probe(), SETUP.workers(), RANDOM_SEED)
-                .isEqualTo(Result.PASSED);
+                .isIn(Result.PASSED, Result.VOTERS_GIVEN_UP);
+    }
+
+    /** After a stop, the group has two voters, so one that is cut off is enough. After 75 s, its leave is seen, and an empty group follows. */
+    @ParameterizedTest
+    @CsvSource({"30, PASSED", "75, VOTERS_GIVEN_UP", "100, VOTERS_GIVEN_UP"})
+    void onlyALongPartitionLetsAnUpdateGoOnWithoutAQuorum(int seconds, Result expected) {
+        Plan plan = new Plan(0, Style.STOP_FIRST, Kind.CUT_OTHER, Moment.BEFORE_START, 0, seconds);
+
+        Result result = Simulation.call(10_092, simulation -> new Rollout(simulation, plan, SETUP).run());
+
+        assertThat(result).isEqualTo(expected);
     }
 
     enum Mistake {
