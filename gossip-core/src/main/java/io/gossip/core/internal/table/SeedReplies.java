@@ -6,9 +6,11 @@ import io.gossip.core.identity.GossipAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When each seed address last sent a SYN-ACK that the engine accepted, and which have rejected the cluster id instead. Nothing else
@@ -20,6 +22,9 @@ public final class SeedReplies {
     /** A member that waits for a seed node contacts it every second, so this covers a lost datagram. */
     private static final long KEPT_NANOS = 3_000_000_000L;
 
+    /** As long as a mismatch of secrets is remembered. */
+    private static final long OTHER_CLUSTER_NANOS = 60_000_000_000L;
+
     /** The engine's {@link ClusterAccess} implements this, which keeps the replies out of the public API. */
     public interface Source {
         SeedReplies seedReplies();
@@ -30,6 +35,9 @@ public final class SeedReplies {
 
     /** Bounded in the same way. A rejection does not expire, because time repairs no wrong cluster id. */
     private final Set<GossipAddress> rejecting = new HashSet<>();
+
+    private @Nullable GossipAddress otherCluster;
+    private long otherClusterNanos;
 
     /** {@return the replies of an engine} Unlike the access, they stay valid after the call. */
     public static SeedReplies of(ClusterAccess access) {
@@ -54,7 +62,21 @@ public final class SeedReplies {
         return rejecting.contains(seed);
     }
 
+    /** Notes a SYN with another cluster id, whose sender may have this node as a seed. */
+    public void contactedByOtherCluster(GossipAddress source, long nowNanos) {
+        otherCluster = source;
+        otherClusterNanos = nowNanos;
+    }
+
+    /** {@return the last sender of such a SYN, if that came within a minute} */
+    public Optional<GossipAddress> otherCluster() {
+        return Optional.ofNullable(otherCluster);
+    }
+
     public void roundBegins(long nowNanos) {
+        if (nowNanos - otherClusterNanos > OTHER_CLUSTER_NANOS) {
+            otherCluster = null;
+        }
         if (!replyNanos.isEmpty()) {
             replyNanos.values().removeIf(nanos -> nowNanos - nanos > KEPT_NANOS);
         }

@@ -44,6 +44,12 @@ public interface Seeds {
     /** {@return the seeds that have recently sent datagrams under another secret; at the only seed, any such senders} They may be forged. */
     List<GossipAddress> withOtherSecret();
 
+    /** {@return some other recent senders with another secret or cluster id} They may be forged too. */
+    List<GossipAddress> strangers();
+
+    /** {@return whether a seed is an address of this node, or has returned a datagram that this node has encrypted} A load balancer can do that. */
+    boolean leadsToSelf(GossipAddress seed);
+
     /** {@return completes when the lookup in progress, or else a new one, has ended, successfully or not} */
     Future<Void> refresh();
 

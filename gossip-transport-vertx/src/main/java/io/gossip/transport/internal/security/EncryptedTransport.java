@@ -39,6 +39,7 @@ public final class EncryptedTransport implements Transport {
     private PlainDatagrams plain;
     private Predicate<GossipAddress> isNeighbour = source -> false;
     private Consumer<GossipAddress> mismatchHandler = source -> {};
+    private Consumer<GossipAddress> echoHandler = source -> {};
 
     public EncryptedTransport(
             Transport delegate,
@@ -64,6 +65,11 @@ public final class EncryptedTransport implements Transport {
     /** Sets the receiver of the unverified sources of datagrams that suggest differing secrets. */
     public void onMismatch(Consumer<GossipAddress> handler) {
         mismatchHandler = handler;
+    }
+
+    /** Sets the receiver of the unverified sources of datagrams that this transport has encrypted itself. */
+    public void onEcho(Consumer<GossipAddress> handler) {
+        echoHandler = handler;
     }
 
     /** {@return the number of dropped datagrams by reason} May be called from any thread. */
@@ -173,6 +179,11 @@ public final class EncryptedTransport implements Transport {
             @Override
             public void usesOtherSecret() {
                 mismatchHandler.accept(datagram.source());
+            }
+
+            @Override
+            public void echoed() {
+                echoHandler.accept(datagram.source());
             }
 
             @Override

@@ -51,6 +51,9 @@ public final class ReplayProtectedDatagramEncryption {
          * rotation, this session rejects nothing, but the sender cannot read it.
          */
         void usesOtherSecret();
+
+        /** Reports that this session has encrypted the datagram, which is also rejected as a replay. */
+        default void echoed() {}
     }
 
     private final DatagramCipher cipher;
@@ -156,7 +159,10 @@ public final class ReplayProtectedDatagramEncryption {
                     cipher.knows(header.secret())
                             ? DatagramRejectionReason.NOT_OPENED
                             : DatagramRejectionReason.UNKNOWN_SECRET);
-        } else if (isReplay || header.session().equals(self)) {
+        } else if (header.session().equals(self)) {
+            sink.echoed();
+            sink.rejected(DatagramRejectionReason.REPLAYED);
+        } else if (isReplay) {
             sink.rejected(DatagramRejectionReason.REPLAYED);
         } else if (header.kind() == MESSAGE && sender != null && isVerifiedSource) {
             deliver(sender, header.counter(), content, source, sink);

@@ -86,6 +86,13 @@ public final class SocketReopenSupervisor {
         }
     }
 
+    /** Sets the receiver of the unverified sources of datagrams that this node has encrypted itself. */
+    public void onEcho(Consumer<GossipAddress> handler) {
+        if (keyring != null) {
+            keyring.transport().onEcho(handler);
+        }
+    }
+
     /** Passes the datagrams of this and all later sockets to the handler. {@code keyWriter} writes reserved keys. */
     public void begin(Handler<Datagram> handler, BiConsumer<String, String> keyWriter) {
         if (keyring != null) {

@@ -29,7 +29,7 @@ class SecretMismatchesTest {
     }
 
     @Test
-    void strangersAreNeitherRecordedNorContactedAndShareOneLookupInTenSeconds() {
+    void strangersCountAsNoSeedsAreNotContactedAndShareOneLookupInTenSeconds() {
         assertThat(IntStream.rangeClosed(1, 20)
                         .mapToObj(i -> mismatches.received(GossipAddress.parse("192.0.2.2:" + i), SECONDS.toNanos(i)))
                         .filter(reaction -> reaction != Reaction.NONE))
@@ -38,15 +38,14 @@ class SecretMismatchesTest {
     }
 
     @Test
-    void theOnlySeedNodeRecordsEightSendersAtATime() {
+    void eightStrangersAreRecordedAtATime() {
         GossipAddress late = GossipAddress.parse("192.0.2.3:7280");
 
-        IntStream.rangeClosed(1, 20)
-                .forEach(i -> mismatches.receivedAtOnlySeed(GossipAddress.parse("192.0.2.2:" + i), 0));
-        assertThat(mismatches.recent(0)).hasSize(8);
+        IntStream.rangeClosed(1, 20).forEach(i -> mismatches.received(GossipAddress.parse("192.0.2.2:" + i), 0));
+        assertThat(mismatches.strangers(0)).hasSize(8);
 
-        mismatches.receivedAtOnlySeed(late, SECONDS.toNanos(60));
-        assertThat(mismatches.recent(SECONDS.toNanos(60))).containsExactly(late);
+        mismatches.received(late, SECONDS.toNanos(60));
+        assertThat(mismatches.strangers(SECONDS.toNanos(60))).containsExactly(late);
     }
 
     @Test
