@@ -59,6 +59,11 @@ record RaftGroupPort(
     }
 
     @Override
+    public boolean hasResumedGroup() {
+        return member.hasResumedGroup();
+    }
+
+    @Override
     public Future<Void> drain() {
         return operations.run(member::drain);
     }

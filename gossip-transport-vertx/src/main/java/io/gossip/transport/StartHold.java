@@ -20,6 +20,10 @@ public enum StartHold {
      * silent, unless it reaches a majority of its seed nodes. The other waits have no limit. A member that meets nobody, and has one silent
      * seed address or only names without addresses, waits for 30 s. If a running cluster finds a new member whose names have no
      * addresses, it waits until they have some.
+     *
+     * <p>Beyond the loopback, a member with {@linkplain GossipNodeOptions#setExpectedMembers two or more expected members} also waits
+     * for another data member while a seed address does not answer, or any sender has another secret or cluster id. Silent seed
+     * nodes do not hold a member whose stored Raft group has a leader.
      */
     MEMBERS,
 

@@ -227,6 +227,7 @@ class ExemptionScenarioTest {
     /** The member restarts while a partition hides the only seed node, so it meets nobody, and serves after its hold of 30 s. The partition ends some time after its close begins. */
     private static Scenario closedAsStranger(long healMillis) {
         return Scenario.of(1, 3, Seeds.PLAIN_NODE)
+                .withoutConsistentData() // with expected-members, it would not serve alone
                 .startAll()
                 .sleep(6_000)
                 .split(3, 50_000 + healMillis)

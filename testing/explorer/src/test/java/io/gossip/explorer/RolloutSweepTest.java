@@ -124,19 +124,14 @@ class RolloutSweepTest {
         "SEED_NAME, MEMBERS, SURGE",
         "SEED_NAME, MEMBERS, OVERLAP",
         "SEED_NAME, SEEDS, STOP_FIRST",
+        "SEED_PORT, MEMBERS, STOP_FIRST",
+        "SEED_PORT, MEMBERS, SURGE",
+        "SEED_PORT, MEMBERS, OVERLAP",
         "SEED_PORT, STRICT, SURGE"
     })
     void anUpdateWithAWrongSettingStallsAndKeepsTheData(Mistake mistake, StartHold hold, Style style)
             throws IOException {
         assertThat(update(mistake, hold, style)).isEqualTo(Result.STALLED);
-    }
-
-    /** A known limit. The new members listen on the port of their seeds, so they and the old ones find only closed ports. */
-    @Test
-    void aWrongSeedPortLooksLikeAFirstStart() throws IOException {
-        for (Style style : Style.values()) {
-            assertThat(update(Mistake.SEED_PORT, SETUP.hold(), style)).isNotEqualTo(Result.STALLED);
-        }
     }
 
     private Result update(Mistake mistake, StartHold hold, Style style) throws IOException {

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -336,9 +337,48 @@ class StartHoldTest {
         });
     }
 
+    /** Both a first start and the restart of the last listed host look like this. */
+    @ParameterizedTest
+    @ValueSource(strings = {"refusing", "oneOff"})
+    void aMemberThatExpectsOthersWaitsForOneOfThem(String seeds) {
+        run(cluster -> {
+            cluster.seeds(seeds);
+            Member first = cluster.start(0);
+            assertThat(cluster.becomesReady(first, 70)).isFalse();
+            assertThat(cluster.log(first, "START_HELD").getLast().text())
+                    .contains(
+                            cluster.hosts.get(1).gossipAddress(),
+                            "without waiting for this one",
+                            "last of the listed hosts",
+                            "start-hold=off");
+
+            cluster.start(1);
+
+            assertThat(cluster.members).allMatch(member -> cluster.becomesReady(member, 10));
+        });
+    }
+
+    /** The list still has the address of the member that has handed its sessions over. */
+    @Test
+    void aHeldMemberServesWhenTheLastListedOneHasLeft() {
+        run(cluster -> {
+            cluster.form();
+            cluster.loseQuorum();
+            cluster.options.setSeedNodes(List.of(cluster.hosts.get(2).gossipAddress()));
+            Member added = cluster.start(3);
+            assertThat(cluster.becomesReady(added, 10)).isFalse();
+
+            cluster.member(2).stop();
+
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(35);
+            assertThat(cluster.sessionsAt(added)).isEqualTo(1);
+        });
+    }
+
     @Test
     void aMemberWhoseHoldHasEndedCountsAsServing() {
         run(cluster -> {
+            cluster.options.setExpectedMembers(null);
             cluster.seeds("oneOff");
 
             assertThat(cluster.secondsUntilReady(cluster.start(0))).isBetween(30.0, 35.0);
@@ -374,9 +414,11 @@ class StartHoldTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"name, 3", "refusing, 3", "self, 3", "oneOff, 33", "unknown, 33"})
-    void seedsThatLookLikeAFirstStartDelayTheFirstMemberByALimitedTime(String seeds, double seconds) {
+    @CsvSource({"name, 3, 3", "self, 3, 3", "unknown, 3, 33", "refusing, , 3", "refusing, 1, 3", "oneOff, , 33"})
+    void seedsThatLookLikeAFirstStartDelayTheFirstMemberByALimitedTime(
+            String seeds, @Nullable Integer expectedMembers, double seconds) {
         run(cluster -> {
+            cluster.options.setExpectedMembers(expectedMembers);
             cluster.seeds(seeds);
 
             assertThat(cluster.secondsUntilReady(cluster.start(0))).isBetween(seconds, seconds + 0.5);

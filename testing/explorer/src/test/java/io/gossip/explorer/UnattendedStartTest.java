@@ -12,6 +12,9 @@ import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,8 +23,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that the default hold lets the usual clusters start without an operator. Each test prints its virtual time until all are ready. */
 @Tag("slow")
@@ -76,12 +81,115 @@ class UnattendedStartTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, 1", "1, 3", "1, 1"})
+    void aFirstDeploymentWithAPlainNodeAsItsSeed(int podsAtOnce, int steps) {
+        run(true, platform -> {
+            Host seed = platform.newHost();
+            platform.options.setSeedNodes(List.of(seed.gossipAddress()));
+            platform.simulation.await(seed.startNode(new GossipNodeOptions(platform.options).setExpectedMembers(null))
+                    .ready());
+
+            platform.assertReady(steps + " times " + podsAtOnce + " beside a plain seed", 4, () -> {
+                for (int step = 0; step < steps; step++) {
+                    platform.add(podsAtOnce);
+                    platform.awaitReady();
+                }
+            });
+            if (platform.members.size() > 1) {
+                platform.assertConsistentDataWorks();
+            }
+        });
+    }
+
+    /** The name of the plain node has no address until that is ready, and the member has started meanwhile. */
+    @Test
+    void oneReplicaBeforeItsPlainSeedIsListed() {
+        run(false, platform -> {
+            Host seed = platform.newHost();
+            platform.simulation.after(ofSeconds(10), () -> {
+                seed.startNode(new GossipNodeOptions(platform.options).setExpectedMembers(null));
+                platform.stale.add(seed);
+            });
+
+            platform.assertReady("one replica, late plain seed", 20, () -> platform.add(1));
+        });
+    }
+
+    @Test
+    void oneReplicaWhoseSeedNameAlsoListsALiteMember() {
+        run(true, platform -> {
+            Host worker = platform.newHost();
+            platform.stale.add(worker);
+            worker.start(new GossipNodeOptions(platform.options).setLiteMember(true));
+
+            platform.assertReady("one replica and a lite member", 4, () -> platform.add(1));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneReplicaThatALoadBalancerLeadsToItself(boolean hasSecret, @TempDir Path directory) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef".repeat(4));
+        run(true, platform -> {
+            Host balancer = platform.newHost();
+            Host host = platform.newHost();
+            platform.simulation.network().forwardGossip(balancer, host);
+            platform.options
+                    .setSeedNodes(List.of(balancer.gossipAddress()))
+                    .setSecretFile(hasSecret ? secret.toString() : null);
+
+            platform.assertReady("one replica behind a load balancer", 36, () -> platform.start(host));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 4", "true, 35"})
+    void theLastOfTwoHostsWithoutExpectedMembers(boolean isOtherOff, int limitSeconds) {
+        run(true, platform -> {
+            List<Host> hosts = platform.listHosts(2);
+            platform.options.setExpectedMembers(null);
+            hosts.forEach(platform::start);
+            platform.awaitReady();
+            platform.members.forEach(member -> platform.simulation.await(member.stop()));
+            platform.members.clear();
+            if (isOtherOff) {
+                hosts.get(0).powerOff();
+            }
+
+            platform.assertReady("the last of two hosts", limitSeconds, () -> platform.start(hosts.get(1)));
+        });
+    }
+
+    /** The list keeps the addresses of the first start, so two of the three are silent. */
+    @Test
+    void aDurableGroupTwoOfWhoseVotersHaveNewAddresses() {
+        run(true, platform -> {
+            List<Host> hosts = platform.listHosts(3);
+            platform.options.setConsistentDataDir("/data");
+            hosts.forEach(platform::start);
+            platform.awaitReady();
+            platform.assertConsistentDataWorks();
+            platform.simulation.sleep(ofSeconds(2));
+            hosts.forEach(Host::powerOff);
+            platform.members.clear();
+
+            platform.assertReady("two voters at new addresses", 15, () -> {
+                platform.start(hosts.get(0));
+                for (Host former : hosts.subList(1, 3)) {
+                    Host host = platform.newHost();
+                    former.disk().moveTo(host);
+                    platform.start(host);
+                }
+            });
+            assertThat(platform.increment()).isEqualTo(2);
+        });
+    }
+
     @Test
     void aStaticListWithOneOfThreeHostsOff() {
         run(true, platform -> {
-            List<Host> hosts = Stream.generate(platform::newHost).limit(3).toList();
-            platform.options.setSeedNodes(
-                    hosts.stream().map(Host::gossipAddress).toList());
+            List<Host> hosts = platform.listHosts(3);
             hosts.get(2).powerOff();
 
             platform.assertReady("static list", 4, () -> hosts.subList(0, 2).forEach(platform::start));
@@ -97,6 +205,15 @@ class UnattendedStartTest {
 
             platform.assertReady("laptop", 4, () -> platform.start(laptop));
             platform.assertConsistentDataWorks();
+        });
+    }
+
+    @Test
+    void aLaptopOnWhichOneOfThreeListedMembersRuns() {
+        run(true, platform -> {
+            platform.options.setSeedNodes(List.of("127.0.0.1:7280", "127.0.0.1:7281", "127.0.0.1:7282"));
+
+            platform.assertReady("laptop, one of three", 4, () -> platform.add(1));
         });
     }
 
@@ -135,6 +252,13 @@ class UnattendedStartTest {
             return simulation.addHost("m" + hosts++);
         }
 
+        /** {@return new hosts, whose addresses are the seeds from now on} */
+        List<Host> listHosts(int count) {
+            List<Host> listed = Stream.generate(this::newHost).limit(count).toList();
+            options.setSeedNodes(listed.stream().map(Host::gossipAddress).toList());
+            return listed;
+        }
+
         void add(int count) {
             IntStream.range(0, count).forEach(pod -> start(newHost()));
         }
@@ -160,9 +284,13 @@ class UnattendedStartTest {
         }
 
         void assertConsistentDataWorks() {
+            assertThat(increment()).isEqualTo(1);
+        }
+
+        long increment() {
             Future<Long> number = members.get(0)
                     .call(vertx -> vertx.sharedData().getCounter("counter").compose(Counter::incrementAndGet));
-            assertThat(simulation.await(number)).isEqualTo(1);
+            return simulation.await(number);
         }
     }
 }

@@ -97,6 +97,7 @@ class WrongSecretTest {
     @CsvSource({"a, b", "a, ''", "'', a", "a, ba", "ba, a"})
     void eachKindOfMismatchHoldsUntilTheOtherMemberHasEnded(String serving, String starting) {
         run(cluster -> {
+            cluster.shared.setExpectedMembers(null); // the worker would be a sign of a data member
             Member old = cluster.start(serving);
             cluster.awaitReady(List.of(old, cluster.startLite(serving)));
             cluster.simulation.sleep(ofSeconds(10));
@@ -156,7 +157,8 @@ class WrongSecretTest {
             cluster.shared.setClusterId("shop");
             Member seed = cluster.formAroundOneSeed(oldSecrets, isNamed);
             cluster.stop(seed);
-            Member wrong = seed.host().start(cluster.options(secrets).setClusterId(clusterId));
+            Member wrong =
+                    seed.host().start(cluster.withoutExpectedMembers(secrets).setClusterId(clusterId));
 
             cluster.assertHeldAfter(130, List.of(wrong));
 
@@ -175,7 +177,7 @@ class WrongSecretTest {
             cluster.shared
                     .setSeedNodes(List.of("127.0.1.1:7280"))
                     .setListenAddress(isWildcard ? "0.0.0.0:7280" : seed.host().gossipAddress());
-            Member wrong = seed.host().start(cluster.options("b"));
+            Member wrong = seed.host().start(cluster.withoutExpectedMembers("b"));
 
             cluster.assertHeldAfter(130, List.of(wrong));
 
@@ -195,7 +197,7 @@ class WrongSecretTest {
             if (hasSeed) {
                 cluster.shared.setSeedSource(vertx -> Future.succeededFuture(List.of(address, "[2001:db8::1]:7280")));
             }
-            Member wrong = seed.host().start(cluster.options("b"));
+            Member wrong = seed.host().start(cluster.withoutExpectedMembers("b"));
 
             cluster.assertHeldAfter(130, List.of(wrong));
 
@@ -215,7 +217,7 @@ class WrongSecretTest {
                     .setListenAddress(addresses.get(0))
                     .setSeedSource(vertx -> vertx.timer(12_000).map(addresses));
 
-            cluster.assertHeldAfter(130, List.of(seed.host().start(cluster.options("b"))));
+            cluster.assertHeldAfter(130, List.of(seed.host().start(cluster.withoutExpectedMembers("b"))));
         });
     }
 
@@ -241,7 +243,7 @@ class WrongSecretTest {
             cluster.stop(seed);
             Host pod = seed.host().setVariable("KUBERNETES_SERVICE_HOST", "192.0.2.250");
 
-            cluster.assertHeldAfter(130, List.of(pod.start(cluster.options("b"))));
+            cluster.assertHeldAfter(130, List.of(pod.start(cluster.withoutExpectedMembers("b"))));
         });
     }
 
@@ -266,14 +268,30 @@ class WrongSecretTest {
     }
 
     @Test
-    void aLonePodStartsAtAnAddressThatAnotherClusterStillContacts() {
+    void aLonePodThatExpectsOthersWaitsForOneWhileAnotherClusterContactsItsAddress() {
+        run(cluster -> {
+            Member former = cluster.formAroundOneSeed("a", true);
+            former.kill();
+            Member pod = former.host()
+                    .setVariable("KUBERNETES_SERVICE_HOST", "192.0.2.250")
+                    .start(cluster.options("b"));
+
+            cluster.assertHeldAfter(40, List.of(pod));
+            assertThat(reason(pod)).contains("If another cluster contacts this address");
+
+            cluster.awaitReady(List.of(pod, cluster.startUnlisted("b")));
+        });
+    }
+
+    @Test
+    void aLonePodWithoutExpectedMembersStartsAtAnAddressThatAnotherClusterStillContacts() {
         run(cluster -> {
             Member former = cluster.formAroundOneSeed("a", true);
             former.kill();
 
             cluster.awaitReady(List.of(former.host()
                     .setVariable("KUBERNETES_SERVICE_HOST", "192.0.2.250")
-                    .start(cluster.options("b"))));
+                    .start(cluster.withoutExpectedMembers("b"))));
         });
     }
 
@@ -478,6 +496,11 @@ class WrongSecretTest {
             return new GossipNodeOptions(shared).setSecretFile(secrets.isEmpty() ? null : write(secrets, secrets));
         }
 
+        /** With that setting, any sender would hold a lone member, whatever its seeds. */
+        GossipNodeOptions withoutExpectedMembers(String secrets) {
+            return options(secrets).setExpectedMembers(null);
+        }
+
         Member start(String secrets) {
             Member member = startUnlisted(secrets);
             listed.add(member);
@@ -537,7 +560,9 @@ class WrongSecretTest {
                 assertThat(reason(member)).contains("another secret", "start-hold=off");
                 assertThat(kinds(member)).noneMatch(Kind::needsRestart);
                 assertThat(member.ready().isComplete()).isFalse();
-                assertThat(GroupAdmin.status(simulation, member).group()).isNull();
+                if (Objects.requireNonNull(member.node()).options().getExpectedMembers() != null) {
+                    assertThat(GroupAdmin.status(simulation, member).group()).isNull();
+                }
             }
         }
 

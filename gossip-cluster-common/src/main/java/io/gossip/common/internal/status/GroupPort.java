@@ -39,6 +39,9 @@ public interface GroupPort {
     /** {@return whether an operator has restarted or restored the group at this member} Call it on the node's context. */
     boolean hasRestartedGroup();
 
+    /** {@return whether an earlier process has stored this member's group, and that group works} Call it on the node's context. */
+    boolean hasResumedGroup();
+
     /**
      * Hands over the vote of a member whose process exits, while it stays a client. Call it on the node's context.
      *

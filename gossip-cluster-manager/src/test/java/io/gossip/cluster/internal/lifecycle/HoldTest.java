@@ -39,9 +39,12 @@ class HoldTest {
         SeedSilence seeds = new SeedSilence(
                 level,
                 addresses(words, "silent"),
+                addresses(words, words.contains("closed") ? "closed" : "silent"),
                 addresses(words, "pending"),
                 1 + reached,
-                others == Others.NONE && reached == 0,
+                others == Others.NONE && reached == 0 && !words.contains("plain"),
+                words.contains("expecting"),
+                words.contains("resumed"),
                 words.contains("outage") ? List.of("shop:7280") : List.of(),
                 words.contains("unknown") ? List.of("shop:7280") : List.of(),
                 !words.contains("returning"),
@@ -123,6 +126,19 @@ class HoldTest {
             silent silent crashed voter                  | 0   | 0       | 0     | ever
             silent secret crashed                        | 0   | 0       | 0     | ever
             silent silent restarted                      | 0   | 0       | 0     | 0
+            closed closed                                | 0   | 0       | 0     | 0
+            expecting                                    | 0   | 0       | 0     | 0
+            expecting plain                              | 0   | 0       | 0     | 0
+            expecting unknown                            | 0   | 30      | ever  | ever
+            expecting closed                             | 0   | ever    | ever  | ever
+            expecting silent                             | 0   | ever    | ever  | ever
+            expecting silent plain                       | 0   | ever    | ever  | ever
+            expecting closed resumed                     | 0   | 0       | 0     | 0
+            expecting silent resumed                     | 0   | 0       | 30    | ever
+            expecting secret resumed                     | 0   | ever    | ever  | ever
+            silent silent resumed                        | 0   | 0       | ever  | ever
+            silent pending resumed                       | 0   | ever    | ever  | ever
+            outage resumed                               | 0   | ever    | ever  | ever
             lite                                         | 0   | ever    | ever  | ever
             lite serving silent silent secret            | 0   | 0       | 0     | 0
             """)
@@ -138,6 +154,9 @@ class HoldTest {
             silent silent     | 10.0.0.1:7280, 10.0.0.2   | remove them          | start-hold=off
             silent            | 10.0.0.1:7280             | network              | 30 s
             silent secret     | 7280] use another secret  | secret-file          | start-hold=off
+            expecting closed  | 10.0.0.1:7280             | without waiting      | start-hold=off
+            expecting silent  | 10.0.0.1:7280             | last of the listed   | start-hold=off
+            expecting secret  | 10.0.0.1:7280             | another cluster      | start-hold=off
             silent rejected   | cluster id                | cluster-id           | start-hold=off
             pending           | 10.0.0.1:7280             | network              | start-hold=off
             outage            | shop:7280                 | DNS                  | start-hold=off
@@ -145,6 +164,7 @@ class HoldTest {
             unknown serving   | shop:7280                 | correct seed         | start-hold=off
             serving entries   | 10.0.0.8:7280             | peer-port            | start-hold=off
             serving voter     | 10.0.0.9:7280             | gossip group restart | start-hold=off
+            serving voter     | 10.0.0.9:7280             | admin-addr           | start-hold=off
             lite silent       | 10.0.0.1:7280             | data member          | start-hold=off
             """)
     void saysWhatItWaitsForAndHowToGetOut(String row, String observation, String advice, String wayOut) {
