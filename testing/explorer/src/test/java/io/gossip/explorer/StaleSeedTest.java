@@ -92,6 +92,11 @@ class StaleSeedTest {
             cluster.form();
             if (kind.equals("load balancer")) {
                 cluster.simulation.network().forwardGossip(cluster.other, cluster.listed.getFirst());
+                for (String name : List.of("a", "b")) { // with as many peers as seeds, the rounds no longer contact it
+                    cluster.simulation
+                            .addHost(name)
+                            .startNode(new GossipNodeOptions().addSeedNode("members.test:7280"));
+                }
             }
             if (!kind.equals("loopback")) {
                 cluster.listed.add(cluster.other);
