@@ -358,19 +358,21 @@ class StartHoldTest {
         });
     }
 
-    /** The list still has the address of the member that has handed its sessions over. */
+    /** The old member hands its session over as soon as the two meet, and has left before the hold can end. */
     @Test
-    void aHeldMemberServesWhenTheLastListedOneHasLeft() {
+    void aHeldMemberServesWhenItsOnlySeedNodeHasLeft() {
         run(cluster -> {
-            cluster.form();
-            cluster.loseQuorum();
-            cluster.options.setSeedNodes(List.of(cluster.hosts.get(2).gossipAddress()));
-            Member added = cluster.start(3);
+            cluster.secondsUntilReady(cluster.start(0));
+            cluster.put(SESSIONS, "session", "user");
+            cluster.listSeeds(1);
+            cluster.cutOff(1).endAfter(ofSeconds(15));
+            Member added = cluster.start(1);
             assertThat(cluster.becomesReady(added, 10)).isFalse();
 
-            cluster.member(2).stop();
+            cluster.stop(0);
 
-            assertThat(cluster.secondsUntilReady(added)).isLessThan(35);
+            assertThat(isReady(added)).isFalse();
+            assertThat(cluster.secondsUntilReady(added)).isLessThan(10);
             assertThat(cluster.sessionsAt(added)).isEqualTo(1);
         });
     }
