@@ -9,7 +9,9 @@ import io.gossip.explorer.scenario.Action;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The majorities of the data members, on which the eventually consistent maps rely. A member without one waits. A read can miss an
  * acknowledged write only if the majorities of the reader and the writer need not overlap.
  */
-record Majorities(History history, Faults faults, List<Join> strandedJoins) {
+final class Majorities {
     /** A member that was lost in silence counts for this much running time. It includes the margin beyond the promised outage. */
     private static final long LOST_MILLIS = 36_000;
 
@@ -38,10 +40,20 @@ record Majorities(History history, Faults faults, List<Join> strandedJoins) {
     private record Count(int reached, int missing) {}
 
     /** The join of a member beside one that may have lacked a majority. */
-    record Join(Life newcomer, Life source) {}
+    private record Join(Life newcomer, Life source) {}
+
+    private record Question(Join join, double from, double to) {}
+
+    private final History history;
+    private final Faults faults;
+    private final List<Join> strandedJoins = new ArrayList<>();
+
+    /** The answers of {@link #isStranded}, whose recursion otherwise takes exponential time. They depend on the joins above. */
+    private final Map<Question, Boolean> answers = new HashMap<>();
 
     Majorities(History history, Faults faults) {
-        this(history, faults, new ArrayList<>());
+        this.history = history;
+        this.faults = faults;
         List<Life> lives = history.dataLives().stream()
                 .filter(life -> life.ready < life.ended)
                 .sorted(Comparator.comparingDouble(life -> life.ready))
@@ -54,6 +66,7 @@ record Majorities(History history, Faults faults, List<Join> strandedJoins) {
                         && faults.areConnected(source, newcomer, newcomer.ready, newcomer.ready)
                         && isStranded(join, newcomer.started, newcomer.ready)) {
                     strandedJoins.add(join);
+                    answers.clear();
                 }
             }
         }
@@ -61,8 +74,14 @@ record Majorities(History history, Faults faults, List<Join> strandedJoins) {
 
     /** {@return whether the source of a join may lack a majority among the members that served before the newcomer} */
     private boolean isStranded(Join join, double from, double to) {
-        Count count = count(join.source(), from, to, Math.min(from, Math.nextDown(join.newcomer().ready)));
-        return count.reached() <= count.missing();
+        Question question = new Question(join, from, to);
+        Boolean answer = answers.get(question);
+        if (answer == null) {
+            Count count = count(join.source(), from, to, Math.min(from, Math.nextDown(join.newcomer().ready)));
+            answer = count.reached() <= count.missing();
+            answers.put(question, answer);
+        }
+        return answer;
     }
 
     /** {@return whether a member has joined beside one without a majority, which may still lack it} It then has no vote, and waits too. */
