@@ -52,6 +52,7 @@ class SearchTest {
                                 Trait.DISKS,
                                 Trait.ORDINARY,
                                 Trait.LATE_SPARES,
+                                Trait.ROLLING_REPAIR,
                                 Trait.FULL_WORKLOAD,
                                 Trait.VERTICLES,
                                 Trait.NO_MANAGER));

@@ -36,6 +36,9 @@ public enum Checker {
     SUCCESSION,
     /** After the faults have ended, everything works again within a bound. */
     RECOVERY,
+
+    /** If the voters were in memory and have all restarted at their addresses, a rolling restart makes everything work, without a command. */
+    ROLLING_RESTART,
     /** A plain message arrives at most once, and over a working link exactly once, while consumers come and go. */
     EVENT_BUS,
     /** Over a working link, a consumer gets the plain messages of one sender in their order. With {@code keep-messages}, also through a pause, an outage or a cut link of up to 30 s. */
@@ -164,6 +167,7 @@ public enum Checker {
             case QUORUM -> GroupRules.checkQuorum(history, exemptions);
             case SUCCESSION -> GroupRules.checkSuccession(history, exemptions);
             case RECOVERY -> ProgressRules.checkRecovery(history, exemptions);
+            case ROLLING_RESTART -> RestartRules.check(history, exemptions.faults());
             case EVENT_BUS -> BusRules.check(history, exemptions);
             case BUS_ORDER -> BusRules.checkOrder(history, exemptions);
             case PAUSED_DELIVERY -> PauseRules.check(history, exemptions);

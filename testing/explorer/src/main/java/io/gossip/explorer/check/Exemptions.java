@@ -96,8 +96,10 @@ public final class Exemptions {
         OPERATOR,
         /** Two groups had running voters, and the member's was not the only one with a quorum. {@link Checker#SUCCESSION} judges how that came about. */
         RIVALS,
-        /** New members do not bootstrap a group while a silent address may hide an existing one. */
+        /** New members do not bootstrap a group while a silent address may hide an existing one. This ends when all voters of that group have restarted at their addresses. */
         BOOTSTRAP_WAIT,
+        /** A data member vanished together with the voters, and has not returned at its address. It may have become a voter unnoticed. */
+        POSSIBLE_VOTER,
         /** The process of a provider has crashed, or its application closed the node while it handled the request. */
         PROVIDER_CRASHED,
         /** A server was slow, responded with an error, or never responded. */

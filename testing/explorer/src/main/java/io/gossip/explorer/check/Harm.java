@@ -35,7 +35,7 @@ public enum Harm {
     FAILURE,
     /** Consistent operations did not resume in time. */
     OUTAGE,
-    /** The cluster recovered only when an operator restarted the Raft group, or corrected the seed nodes. */
+    /** The cluster recovered only when an operator restarted the members or the Raft group, or corrected the seed nodes. */
     OPERATOR_NEEDED,
     /** A safety property of a protocol did not hold, whether or not a user could notice. */
     BROKEN_INVARIANT,

@@ -290,8 +290,8 @@ final class ProgressExemptions {
 
     /** {@return why the cluster may need the operator who acted at a time} */
     @Nullable
-    Reason forOperator(History.Recovery recovery) {
-        double time = recovery.operatorActed() - History.SAMPLE_MILLIS;
+    Reason forOperator(double acted, boolean awaitedBootstrap) {
+        double time = acted - History.SAMPLE_MILLIS;
         if (history.isOrdinary) {
             return null;
         }
@@ -302,10 +302,12 @@ final class ProgressExemptions {
         if (isStored && last.isPresent()) { // a stored group resumes, so no wait for a bootstrap excuses its loss
             return groups.disks.forLostGroup(last.orElseThrow());
         }
-        if (recovery.awaitedBootstrap() && hasSilentAddress(time)) {
-            return Reason.BOOTSTRAP_WAIT;
+        if (awaitedBootstrap && hasSilentAddress(time)) {
+            return RestartRules.mustRepair(history, time)
+                    ? RestartRules.forDoubt(history, faults, time)
+                    : Reason.BOOTSTRAP_WAIT;
         }
-        if (recovery.awaitedBootstrap()
+        if (awaitedBootstrap
                 && history.lives.stream().anyMatch(life -> life.hasLowerGeneration && life.ended > time)) {
             return Reason.LOWER_GENERATION; // nothing proves that the earlier process has ended
         }

@@ -135,11 +135,14 @@ final class ProgressRules {
                     () -> "All members were held until an operator removed seed nodes at "
                             + History.format(history.seedsCorrected));
         }
-        if (recovery.operatorActed() != History.NEVER) {
+        History.RollingRestart restart = history.rollingRestart;
+        double acted =
+                restart != null && restart.begun() < recovery.finished() ? restart.begun() : recovery.operatorActed();
+        if (acted != History.NEVER) {
             verdict.judge(
                     false,
                     Harm.OPERATOR_NEEDED,
-                    exemptions.progress.forOperator(recovery),
+                    exemptions.progress.forOperator(acted, recovery.awaitedBootstrap()),
                     () -> "The cluster needed an operator" + since + recovery.trouble());
         } else if (recovery.trouble() != null && recovery.lastingTrouble() == null) {
             verdict.judge(

@@ -51,7 +51,7 @@ public final class History {
      *
      * @param healed when the faults had ended, and the missing members had been started
      * @param trouble what did not work within the bound; null if everything did
-     * @param awaitedBootstrap whether no member had a Raft group when the operator acted
+     * @param awaitedBootstrap whether no member had a Raft group when the operator first acted
      * @param operatorActed when an operator restarted the Raft group, or {@link #NEVER}
      * @param lastingTrouble what still did not work after that; null if everything did
      * @param finished when the last stage ended
@@ -63,6 +63,14 @@ public final class History {
             double operatorActed,
             @Nullable String lastingTrouble,
             double finished) {}
+
+    /**
+     * A restart of all data members in turn, by which an operator tried to repair the cluster without a command.
+     *
+     * @param begun when the first member was told to stop
+     * @param trouble what did not work within the bound after the last start; null if everything did
+     */
+    public record RollingRestart(double begun, @Nullable String trouble) {}
 
     /**
      * An exception that escaped from a task, or that the product logged as its own bug.
@@ -125,6 +133,8 @@ public final class History {
     public boolean hasStalled;
 
     public @Nullable Recovery recovery;
+
+    public @Nullable RollingRestart rollingRestart;
 
     /** When an operator removed seed addresses, because all data members were held. */
     public double seedsCorrected = NEVER;

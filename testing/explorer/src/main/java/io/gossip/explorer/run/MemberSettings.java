@@ -27,7 +27,7 @@ final class MemberSettings {
         tolerance(scenario, start).applyTo(options);
         for (Trait trait : scenario.traits()) {
             options = switch (trait) {
-                case ORDINARY, LATE_SPARES, FULL_WORKLOAD, VERTICLES, NO_MANAGER -> options;
+                case ORDINARY, LATE_SPARES, ROLLING_REPAIR, FULL_WORKLOAD, VERTICLES, NO_MANAGER -> options;
                 case SECRET -> options.setSecretFile(Secret.FILE);
                 case ZONES -> options.setZone("zone-" + member % 3);
                 case FIXED_IDS ->

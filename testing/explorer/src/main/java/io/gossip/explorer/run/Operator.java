@@ -7,29 +7,37 @@ import static java.time.Duration.ofSeconds;
 
 import io.gossip.common.internal.status.Ports;
 import io.gossip.common.status.ClusterManagerStatus;
+import io.gossip.explorer.check.RestartRules;
+import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Operation;
 import io.gossip.explorer.scenario.Scenario;
+import io.gossip.explorer.scenario.Trait;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.group.GroupStatus;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Brings a cluster back after the last step, as its operator would with the manual: it starts the missing members, waits, removes seed
- * nodes that have moved, and restarts the Raft group if nothing else helps.
+ * nodes that have moved, {@linkplain Trait#ROLLING_REPAIR restarts the members in turn}, and restarts the Raft group if nothing else helps.
  * It only records what was needed. The checkers decide whether that was acceptable.
  */
 final class Operator {
-    /** How long the operator waits beyond the bound, before it restarts the group. */
+    /** How long the operator waits beyond the bound, before it restarts anything. */
     private static final long PATIENCE_MILLIS = 60_000;
+
+    /** The longest wait before the restart of a crashed voter, and before the rolling restart. */
+    private static final long MAX_GAP_MILLIS = 5_000;
 
     private static final Duration POLL = ofSeconds(1);
 
@@ -38,7 +46,11 @@ final class Operator {
     private final Cluster cluster;
     private final Clients clients;
     private final History history;
+    private final SplittableRandom random;
     private double healed;
+
+    /** When the last member of a rolling restart was ready. */
+    private double restarted;
 
     Operator(Simulation simulation, Scenario scenario, Cluster cluster, Clients clients, History history) {
         this.simulation = simulation;
@@ -46,6 +58,7 @@ final class Operator {
         this.cluster = cluster;
         this.clients = clients;
         this.history = history;
+        this.random = simulation.random("operator");
     }
 
     History.Recovery recover() {
@@ -66,12 +79,60 @@ final class Operator {
             lasting = awaitHealth(PATIENCE_MILLIS);
         }
         boolean lacksGroup = lasting != null && statuses().values().stream().allMatch(status -> status.group() == null);
+        if (lasting != null && mayRepairInTurn()) {
+            lasting = repairInTurn();
+        }
         double acted = History.NEVER;
         if (lasting != null && restartGroup()) {
             acted = cluster.now();
             lasting = awaitHealth(SETTLE_MILLIS);
         }
         return new History.Recovery(healed, trouble, lacksGroup, acted, lasting, cluster.now());
+    }
+
+    /**
+     * Ends every second run that has not needed a rolling restart with one, because few steps leave a group in need of it. First, most
+     * or all voters crash, and restart at their addresses. This follows the audit, which could not judge the lost data.
+     */
+    void crashAndRepair(History.Recovery recovery) {
+        if (history.rollingRestart != null
+                || recovery.lastingTrouble() != null
+                || !mayRepairInTurn()
+                || random.nextBoolean()) {
+            return;
+        }
+        double now = cluster.now();
+        List<Application> voters = new ArrayList<>(cluster.data());
+        voters.removeIf(member -> {
+            Group group = member.life().groupAt(now);
+            return group == null || !group.votersAt(now).all().contains(member.life());
+        });
+        Collections.shuffle(voters, random);
+        List<Application> crashed = voters.stream()
+                .limit(voters.size() / 2 + random.nextInt(1, 3))
+                .toList();
+        crashed.forEach(random.nextBoolean() ? cluster::kill : cluster::powerOff);
+        for (Application voter : crashed) {
+            simulation.sleep(ofMillis(random.nextLong(MAX_GAP_MILLIS)));
+            cluster.start(voter.life().member, false);
+        }
+        simulation.runUntil(() -> cluster.data().stream().allMatch(Application::isServing), Injector.WAIT_LIMIT);
+        simulation.sleep(ofMillis(History.SAMPLE_MILLIS + random.nextLong(MAX_GAP_MILLIS)));
+        if (mayRepairInTurn()) {
+            repairInTurn();
+        }
+    }
+
+    private boolean mayRepairInTurn() {
+        return scenario.has(Trait.ROLLING_REPAIR) && RestartRules.mustRepair(history, cluster.now());
+    }
+
+    /** {@return what does not work after a rolling restart; null if everything does} */
+    private @Nullable String repairInTurn() {
+        double begun = cluster.now();
+        String trouble = restartInTurn();
+        history.rollingRestart = new History.RollingRestart(begun, trouble);
+        return trouble;
     }
 
     private List<Application> stopping() {
@@ -176,7 +237,8 @@ final class Operator {
     }
 
     private boolean isLockGranted() {
-        return history.holds.stream().anyMatch(hold -> hold.name.equals(Application.LOCK) && hold.from >= healed);
+        double since = Math.max(healed, restarted);
+        return history.holds.stream().anyMatch(hold -> hold.name.equals(Application.LOCK) && hold.from >= since);
     }
 
     private Map<Application, GroupStatus> statuses() {
@@ -191,6 +253,25 @@ final class Operator {
             }
         }
         return statuses;
+    }
+
+    /** Restarts the data members in a random order, as a platform does, and returns what does not work afterwards. Lite members and a plain node stay. */
+    private @Nullable String restartInTurn() {
+        simulation.timeline().note("an operator restarts the members in turn");
+        List<Application> members = new ArrayList<>(cluster.data());
+        Collections.shuffle(members, random);
+        for (Application old : members) {
+            int member = old.life().member;
+            cluster.stop(old);
+            simulation.runUntil(old.member()::hasEnded, Injector.WAIT_LIMIT);
+            cluster.start(member, false);
+            if (!simulation.runUntil(
+                    () -> cluster.process(member).filter(Application::isServing).isPresent(), Injector.WAIT_LIMIT)) {
+                return "the restart of " + old.life() + " did not complete";
+            }
+        }
+        restarted = cluster.now();
+        return awaitHealth(SETTLE_MILLIS);
     }
 
     /** Restarts the group at the first member that accepts the command, beginning with those whose group works, and then the voters. Returns whether one did. */

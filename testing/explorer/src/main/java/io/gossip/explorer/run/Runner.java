@@ -93,8 +93,15 @@ public final class Runner {
         clients.start();
         scenario.steps().forEach(injector::perform);
         simulation.timeline().note("the steps are over");
-        history.recovery = new Operator(simulation, scenario, cluster, clients, history).recover();
-        audit(history.recovery.healed());
+        Operator operator = new Operator(simulation, scenario, cluster, clients, history);
+        History.Recovery recovery = operator.recover();
+        history.recovery = recovery;
+        audit(recovery.healed());
+        operator.crashAndRepair(recovery);
+        if (history.rollingRestart != null) {
+            simulation.sleep(ofMillis(LAST_WAIT_MILLIS));
+        }
+        history.ended = cluster.now();
         return injector;
     }
 
@@ -166,7 +173,6 @@ public final class Runner {
         awaitResponses();
         clients.auditBus();
         simulation.sleep(ofMillis(LAST_WAIT_MILLIS));
-        history.ended = cluster.now();
     }
 
     private void awaitResponses() {

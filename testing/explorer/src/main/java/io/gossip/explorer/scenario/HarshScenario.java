@@ -51,6 +51,7 @@ final class HarshScenario extends RandomScenario {
         begin(size, size == 1 ? Seeds.FIRST : pick(List.of(Seeds.values())), !oneIn(4));
         scenario = scenario.with(Trait.LATE_SPARES);
         if (!hasDisks()) {
+            scenario = scenario.with(Trait.ROLLING_REPAIR);
             sometimes(8, Trait.AVAILABLE_RECOVERY);
         }
         faults = some(possibleFaults(), pick(KINDS_OF_FAULTS));

@@ -13,6 +13,12 @@ public enum Trait {
     ORDINARY,
     /** No further data member starts before the first bootstrap, because the manual warns that too many of them can form two groups. */
     LATE_SPARES,
+    /**
+     * If the cluster does not recover although its voters are back at their addresses, the operator restarts the members in turn
+     * instead of the Raft group. Half of the other runs end with a crash of most voters and such a restart.
+     */
+    ROLLING_REPAIR,
+
     /** Clients use all kinds of operation, at a rate that follows the events. */
     FULL_WORKLOAD,
     /** Members share a secret. Keys and nonces stay random, so the traces of two runs differ. */

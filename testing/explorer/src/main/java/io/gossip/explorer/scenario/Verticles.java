@@ -28,6 +28,7 @@ public final class Verticles {
         boolean hasManager = seed % PERIOD < 2;
         Set<Trait> traits = new TreeSet<>(scenario.traits());
         traits.removeAll(EnumSet.of(
+                Trait.ROLLING_REPAIR,
                 Trait.FULL_WORKLOAD,
                 Trait.SECRET,
                 Trait.SMALL_LIMITS,
