@@ -24,6 +24,7 @@ public final class Fabric {
     private final Map<InetAddress, Machine> machines = new HashMap<>();
     private final List<Impairment> impairments = new ArrayList<>();
     private final List<IdleTimeout> idleTimeouts = new ArrayList<>();
+    private final List<Set<Machine>> firewalls = new ArrayList<>();
     private final Set<Flow> flows = new LinkedHashSet<>();
     private long sentBytes;
 
@@ -56,6 +57,18 @@ public final class Fabric {
     public Runnable impair(Impairment impairment) {
         impairments.add(impairment);
         return () -> impairments.remove(impairment);
+    }
+
+    /** Resets the connections between some machines and all others, and refuses new ones and datagrams. Returns the action that ends this. */
+    public Runnable rejectAround(Set<Machine> inside) {
+        firewalls.add(inside);
+        flows().stream().filter(flow -> rejects(flow.client(), flow.server())).forEach(Flow::reset);
+        return () -> firewalls.remove(inside);
+    }
+
+    boolean rejects(Machine client, Machine server) {
+        return !firewalls.isEmpty()
+                && firewalls.stream().anyMatch(inside -> inside.contains(client) != inside.contains(server));
     }
 
     /** Drops each connection between a machine and another once it has been idle for that long. Returns the action that ends this. */

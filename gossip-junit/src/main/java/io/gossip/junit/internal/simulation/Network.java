@@ -47,6 +47,16 @@ public final class Network {
                         1));
     }
 
+    /**
+     * Like {@link #partition(Collection)}, but a firewall rejects the packets. It resets the open connections, and each side finds
+     * the ports of the other closed.
+     */
+    public Fault reject(Collection<Host> side) {
+        return simulation.begin(
+                "reject the packets between " + side + " and the others",
+                simulation.fabric().rejectAround(side.stream().map(Host::machine).collect(Collectors.toSet())));
+    }
+
     /** Drops all packets from one host to another. The other direction is not affected. */
     public Fault cut(Host from, Host to) {
         return impair(

@@ -30,6 +30,8 @@ public final class Exemptions {
         CUT_OFF,
         /** The reader had not heard from the writer for over 30 s, after which both sides of a partition work without each other. */
         LONG_PARTITION,
+        /** A firewall between two members reset their connections and rejected their packets, which looks like a crash. This never excuses a second group. */
+        REJECTED,
         /** The reader or the writer had at most one other data member. Two have no majority, so they trust the failure detector. */
         PAIR,
         /** Two or more data members had joined, ended or been out of reach, so that only one of the reader and the writer may have counted each. */

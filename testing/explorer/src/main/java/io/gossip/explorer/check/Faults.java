@@ -83,6 +83,11 @@ final class Faults {
         return on(one, other).stream().anyMatch(fault -> fault.overlaps(from, to) && hides(fault.step()));
     }
 
+    /** {@return whether a firewall may have made two processes look crashed to each other at some time in an interval} */
+    boolean areRejected(Life one, Life other, double from, double to) {
+        return isBroken(one, other, from, to, fault -> fault.rejects);
+    }
+
     /** {@return whether a fault was on any link of a process at some time in an interval} */
     boolean isTouched(Life life, double from, double to) {
         return history.lives.stream()

@@ -29,6 +29,8 @@ public enum Harm {
     FALLING_TOKEN,
     /** The requests for a key went to another consumer. */
     CHANGED_OWNER,
+    /** A running member was reported as having left. */
+    EARLY_NODE_LEFT,
     /** An operation or a stop exceeded its time limit. */
     DELAY,
     /** An operation, a start or a handover failed. */

@@ -62,6 +62,7 @@ final class JoinExemptions {
         long listed = history.joins.stream()
                 .filter(join -> join.life().equals(life)
                         && join.name() == 1
+                        && !faults.areRejected(life, join.seed(), life.started, time)
                         && !isMet.test(join.seed())
                         && join.seed().serves(life.started, time))
                 .count();

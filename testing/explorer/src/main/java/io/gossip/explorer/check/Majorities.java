@@ -183,6 +183,9 @@ final class Majorities {
     /** {@return why a read at the end of an interval may miss a write from its beginning, which a fault has kept from the reader} */
     @Nullable
     Reason forStaleRead(Life writer, Life reader, double from, double to) {
+        if (faults.areRejected(reader, writer, from, to)) {
+            return Reason.REJECTED;
+        }
         if (isLongPartition(reader, writer, from, to)) {
             return Reason.LONG_PARTITION;
         }
@@ -211,6 +214,7 @@ final class Majorities {
                 .filter(other -> other.equals(life)
                         || (other.serves(from, to)
                                 && hasReached(life, other, from)
+                                && !faults.areRejected(life, other, from, to)
                                 && !isLongPartition(life, other, from, to)))
                 .toList();
     }

@@ -56,8 +56,10 @@ final class RosterRules {
     private void checkNotEarly(Life observer, Life other, double left) {
         long delay = observer.options.getNodeLeftDelay().toMillis();
         if (delay > 0 && left < Math.min(observer.leaving, other.leaving)) {
-            verdict.check(
+            verdict.judge(
                     wasBroken(observer, other, left - delay) && wasBroken(observer, other, left),
+                    Harm.EARLY_NODE_LEFT,
+                    Exemptions.Reason.REJECTED.when(faults.areRejected(observer, other, left, left)),
                     () -> observer + " got nodeLeft for the running " + other + " at " + History.format(left)
                             + ", which no fault had hidden for the delay");
         }

@@ -17,6 +17,9 @@ public final class Disturbance {
     /** For a dropped connection: the address of the host that opened it. On the event bus, only that end sends messages. */
     public String client = "";
 
+    /** For a partition: whether a firewall rejects the packets instead of dropping them. */
+    public boolean rejects;
+
     /** For a pause: whether it is one of the many of a starved member. */
     public boolean isPartOfStarvation;
 

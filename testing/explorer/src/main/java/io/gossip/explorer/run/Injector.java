@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -148,7 +149,8 @@ final class Injector {
                         step,
                         network.partition(
                                 Stream.of(host.get(), second.get()).distinct().toList()));
-            case SPLIT -> split(step);
+            case SPLIT -> split(step, network::partition);
+            case REJECT -> split(step, network::reject);
             case CUT -> step.target() != step.amount() && last(step, network.cut(host.get(), second.get()));
             case BLOCK_GOSSIP -> last(step, host.get().block(Port.GOSSIP));
             case BLOCK_PEER_PORT -> last(step, host.get().block(Port.PEER));
@@ -196,15 +198,17 @@ final class Injector {
     }
 
     /** The checkers know one kind of partition, whose side they take from the addresses. */
-    private boolean split(Step step) {
+    private boolean split(Step step, Function<List<Host>, Fault> separation) {
         IntStream members = Scenario.isWorker(step.target())
                 ? IntStream.of(1, step.target())
                 : IntStream.rangeClosed(1, step.target());
         List<Host> side = members.mapToObj(cluster::host).toList();
-        return last(
+        last(
                 new Step(Action.ISOLATE_PAIR, 1, step.target(), step.millis()),
                 side.stream().map(Host::address).collect(Collectors.toSet()),
-                simulation.network().partition(side));
+                separation.apply(side));
+        history.disturbances.getLast().rejects = step.action() == Action.REJECT;
+        return true;
     }
 
     /** To the checkers, this is a dropped connection that both ends notice at once. */

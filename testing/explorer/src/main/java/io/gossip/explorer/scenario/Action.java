@@ -38,6 +38,7 @@ public enum Action {
     ISOLATE(Shape.FAULT),
     ISOLATE_PAIR(Shape.FAULT_AMOUNT),
     SPLIT(Shape.FAULT),
+    REJECT(Shape.FAULT),
     CUT(Shape.FAULT_AMOUNT),
     BLOCK_GOSSIP(Shape.FAULT),
     BLOCK_PEER_PORT(Shape.FAULT),

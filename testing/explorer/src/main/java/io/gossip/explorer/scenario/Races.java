@@ -12,6 +12,11 @@ final class Races {
     private static final List<Action> ABSENCES = List.of(Action.PAUSE, Action.SUSPEND, Action.ISOLATE);
     private static final int CHECKPOINTS = 3;
 
+    /** It shares no factor with the periods that select the settings. */
+    private static final int FIREWALL_PERIOD = 11;
+
+    private static final int FIREWALL_REMAINDER = 3;
+
     private Races() {}
 
     static Scenario addTo(Scenario scenario) {
@@ -39,7 +44,13 @@ final class Races {
                 && scenario.hasConsistentData()
                 && scenario.size() == 3
                 && random.nextBoolean()) {
-            steps.addAll(afterFormation(steps), stopJustAfterLoss(random));
+            steps.addAll(afterFormation(steps, 3), stopJustAfterLoss(random));
+        }
+        if (!scenario.has(Trait.ORDINARY)
+                && scenario.hasConsistentData()
+                && scenario.size() > 1
+                && scenario.randomSeed() % FIREWALL_PERIOD == FIREWALL_REMAINDER) {
+            steps.addAll(afterFormation(steps, scenario.size()), startOutsideFirewall(scenario, random));
         }
         return scenario.withSteps(steps);
     }
@@ -57,9 +68,9 @@ final class Races {
                 .orElse(steps.size());
     }
 
-    /** {@return the place after the sleep that follows the start of three members} Later, a harsh scenario rarely has just three working voters. */
-    private static int afterFormation(List<Step> steps) {
-        return IntStream.range(steps.indexOf(new Step(Action.AWAIT_READY, 3, 0, 0)), steps.size())
+    /** {@return the place after the sleep that follows the start of the initial members} Later, a harsh scenario rarely has just those as working voters. */
+    private static int afterFormation(List<Step> steps, int size) {
+        return IntStream.range(steps.indexOf(new Step(Action.AWAIT_READY, size, 0, 0)), steps.size())
                         .filter(index -> steps.get(index).action() == Action.SLEEP)
                         .findFirst()
                         .orElseThrow()
@@ -88,6 +99,23 @@ final class Races {
         IntStream.rangeClosed(2, scenario.size())
                 .forEach(member -> steps.add(new Step(Action.ISOLATE, member, 0, millis)));
         steps.add(new Step(Action.START, scenario.size() + 1, 0, 0));
+        steps.add(new Step(Action.SLEEP, 0, 0, millis));
+        return steps;
+    }
+
+    /** Starts enough members for a second group, while a firewall makes some or all voters of the first look crashed. */
+    private static List<Step> startOutsideFirewall(Scenario scenario, SplittableRandom random) {
+        int size = scenario.size();
+        int inside = random.nextInt(size / 2 + 1, size + 1);
+        long millis = random.nextLong(45_000, 70_000);
+        List<Step> steps = new ArrayList<>();
+        steps.add(new Step(Action.REJECT, inside, 0, millis));
+        steps.add(new Step(Action.SLEEP, 0, 0, random.nextLong(1, 3_000)));
+        for (int member = inside + 1; member <= size; member++) {
+            steps.add(new Step(random.nextBoolean() ? Action.STOP : Action.KILL, member, 0, 0));
+            steps.add(new Step(Action.AWAIT_END, member, 0, 0));
+        }
+        IntStream.rangeClosed(inside + 1, size + 2).forEach(member -> steps.add(new Step(Action.START, member, 0, 0)));
         steps.add(new Step(Action.SLEEP, 0, 0, millis));
         return steps;
     }

@@ -122,6 +122,7 @@ public abstract sealed class RandomScenario permits HarshScenario, OrdinaryScena
         return Stream.of(Action.values())
                 .filter(action -> action.isFault()
                         && action != Action.STARVE // Hiccups adds it
+                        && action != Action.REJECT // Races adds it
                         && !action.targetsDisk()
                         && (!action.targetsName() || scenario.seeds().names() > 0))
                 .toList();

@@ -284,6 +284,11 @@ public record Scenario(
         return then(Action.SPLIT, last, 0, millis);
     }
 
+    /** Separates the same members by a firewall that rejects packets, so that each side sees the signs of a crash on the other. */
+    public Scenario reject(int last, long millis) {
+        return then(Action.REJECT, last, 0, millis);
+    }
+
     /** Drops the packets in one direction. */
     public Scenario cut(int from, int to, long millis) {
         return then(Action.CUT, from, to, millis);
