@@ -31,8 +31,8 @@ class RollingRepairTest {
     @Test
     void theCheckerFailsIfTheMembersMayCreateNoGroup() {
         int[] starts = {0};
-        Outcome outcome = Runner.run(
-                FORMED.kill(1).kill(2), (member, options) -> options.setExistingGroup(++starts[0] > 3));
+        Outcome outcome =
+                Runner.run(FORMED.kill(1).kill(2), (member, options) -> options.setExistingGroup(++starts[0] > 3));
 
         assertThat(outcome.violated()).as(outcome::toString).contains(Checker.ROLLING_RESTART);
     }
@@ -40,7 +40,8 @@ class RollingRepairTest {
     /** A known limit. */
     @Test
     void aMemberThatVanishesWithTheVotersMayHaveBeenOne() {
-        Scenario scenario = FORMED.start(4).sleep(5_000).powerOff(4).kill(1).kill(2).kill(3);
+        Scenario scenario =
+                FORMED.start(4).sleep(5_000).powerOff(4).kill(1).kill(2).kill(3);
 
         assertThat(passes(scenario, Checker.SUCCESSION).exemptions()).contains(Reason.POSSIBLE_VOTER);
     }

@@ -180,7 +180,8 @@ public final class Machine {
     }
 
     boolean rejects(Machine client, Service service) {
-        return fabric.rejects(client, this) || (!rejections.isEmpty() && rejections.contains(new Rejection(client, service)));
+        return fabric.rejects(client, this)
+                || (!rejections.isEmpty() && rejections.contains(new Rejection(client, service)));
     }
 
     void listen(TcpListener listener) {

@@ -54,7 +54,9 @@ public final class Network {
     public Fault reject(Collection<Host> side) {
         return simulation.begin(
                 "reject the packets between " + side + " and the others",
-                simulation.fabric().rejectAround(side.stream().map(Host::machine).collect(Collectors.toSet())));
+                simulation
+                        .fabric()
+                        .rejectAround(side.stream().map(Host::machine).collect(Collectors.toSet())));
     }
 
     /** Drops all packets from one host to another. The other direction is not affected. */

@@ -55,7 +55,8 @@ final class ExpiryRules {
             Exemptions exemptions,
             Verdict verdict) {
         double earliestExpiry = put.invoked() + put.ttlMillis() - EARLY_MILLIS;
-        // In an eventually consistent map, a clear leaves an entry that has expired at its own member to expire elsewhere.
+        // In an eventually consistent map, a clear leaves an entry that has expired at its own member to expire
+        // elsewhere.
         List<CacheCall> between = clears.stream()
                 .filter(clear -> put.returned() <= clear.invoked() && clear.returned() <= read.invoked())
                 .filter(clear -> put.isConsistent() || clear.returned() < earliestExpiry)

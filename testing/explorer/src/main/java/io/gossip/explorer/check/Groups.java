@@ -16,13 +16,16 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a Raft group had a connected majority, why it lost it, and why another group began. In an ordinary scenario, neither of the last two has an excuse. */
+/** Whether a Raft group had a connected majority, why it lost it, and why another group began. In an ordinary scenario, only silent voters excuse the last two. */
 final class Groups {
     /** The time that a new group gets to add its other voters, because a first start does not wait for that. */
     private static final long FORMATION_MILLIS = 5_000;
 
     /** A stopping voter waits this long for its release. */
     private static final long HANDOVER_MILLIS = 25_000;
+
+    /** Voters in memory hold a new member until they have been silent for this long. */
+    static final long SILENCE_MILLIS = 35_000;
 
     private final History history;
     private final Faults faults;
@@ -160,9 +163,32 @@ final class Groups {
     /** {@return why the end of a process may cost its group the majority} */
     @Nullable
     Reason forLostQuorum(Group group, Life last) {
-        if (history.isOrdinary) {
-            return null;
-        }
+        Reason reason = forLoss(group, last);
+        return history.isOrdinary ? Reason.SILENT_VOTERS.when(reason != null && wasGivenUp(group, last.ended)) : reason;
+    }
+
+    /** {@return whether nothing may have replaced the first group or needed an operator by a time} */
+    boolean mustLast(double time) {
+        return history.isOrdinary
+                && history.groups.values().stream().noneMatch(group -> isLost(group, time) && wasGivenUp(group, time));
+    }
+
+    /** {@return whether a start has completed by a time, while a long fault left that member no majority of the voters in memory} */
+    private boolean wasGivenUp(Group group, double time) {
+        return !history.hasDisks
+                && history.dataLives().stream()
+                        .filter(life -> life.ready > group.born && life.ready <= time)
+                        .anyMatch(life -> !group.votersAt(life.ready)
+                                .haveMajority(voter -> !faults.isBroken(
+                                        life,
+                                        voter,
+                                        life.ready,
+                                        life.ready,
+                                        fault -> Faults.hides(fault.step())
+                                                && fault.from() + SILENCE_MILLIS <= Math.min(life.ready, fault.to()))));
+    }
+
+    private @Nullable Reason forLoss(Group group, Life last) {
         List<Life> gone = group.votersAt(last.ended).all().stream()
                 .filter(voter -> voter.ended <= last.ended)
                 .toList();
@@ -298,10 +324,10 @@ final class Groups {
     /** {@return why a group may begin without all data of the earlier ones} */
     @Nullable
     Reason forBirth(Group group) {
-        if (history.isOrdinary) {
+        double time = group.born;
+        if (mustLast(time)) {
             return null;
         }
-        double time = group.born;
         if (history.recovery != null && Math.abs(time - history.recovery.operatorActed()) <= History.SAMPLE_MILLIS) {
             return Reason.OPERATOR;
         }

@@ -9,6 +9,7 @@ import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.scenario.Action;
 import io.gossip.transport.StartHold;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,23 +56,25 @@ final class JoinExemptions {
                 !history.isOrdinary && vacant >= 2 && 2 * vacant >= history.seedAddresses.size());
     }
 
-    /** {@return whether a member must be held at a time: its seed name lists two serving members, and it has met neither them nor a majority} */
+    /** {@return whether a member must be held at a time} Its seed name lists two serving members whose ports do not look closed, and it has met neither them nor a majority. Or it expects other members, one serves at a seed address, and it has met none. */
     boolean mustBeHeld(Life life, double time) {
         StartHold level = life.options.getStartHold();
         Predicate<Life> isMet = other -> life.met.getOrDefault(other, History.NEVER) <= time + History.SAMPLE_MILLIS;
-        long listed = history.joins.stream()
+        List<History.Join> unmet = history.joins.stream()
                 .filter(join -> join.life().equals(life)
-                        && join.name() == 1
-                        && !faults.areRejected(life, join.seed(), life.started, time)
                         && !isMet.test(join.seed())
                         && join.seed().serves(life.started, time))
+                .toList();
+        long listed = unmet.stream()
+                .filter(join -> join.name() == 1 && !faults.areRejected(life, join.seed(), life.started, time))
                 .count();
         long reached = history.dataLives().stream()
                 .filter(other -> other.equals(life) || isMet.test(other))
                 .count();
+        Integer expected = life.options.getExpectedMembers();
+        boolean lacksPartner = expected != null && expected >= 2 && reached == 1 && !unmet.isEmpty();
         return level != StartHold.OFF
-                && listed >= 2
-                && (listed >= reached || level != StartHold.MEMBERS)
+                && (lacksPartner || (listed >= 2 && (listed >= reached || level != StartHold.MEMBERS)))
                 && !faults.hasLookupFault(life.started, time)
                 && history.dataLives().stream()
                         .noneMatch(other -> !other.equals(life)

@@ -292,7 +292,7 @@ final class ProgressExemptions {
     @Nullable
     Reason forOperator(double acted, boolean awaitedBootstrap) {
         double time = acted - History.SAMPLE_MILLIS;
-        if (history.isOrdinary) {
+        if (groups.mustLast(time) || (!history.hasDisks && isHeldBesideOthers(time))) {
             return null;
         }
         boolean isStored = history.hasDisks && !groups.hasRivals(time);
@@ -307,8 +307,7 @@ final class ProgressExemptions {
                     ? RestartRules.forDoubt(history, faults, time)
                     : Reason.BOOTSTRAP_WAIT;
         }
-        if (awaitedBootstrap
-                && history.lives.stream().anyMatch(life -> life.hasLowerGeneration && life.ended > time)) {
+        if (awaitedBootstrap && history.lives.stream().anyMatch(life -> life.hasLowerGeneration && life.ended > time)) {
             return Reason.LOWER_GENERATION; // nothing proves that the earlier process has ended
         }
         if (isStored) {
@@ -320,6 +319,14 @@ final class ProgressExemptions {
                         .anyMatch(group -> Groups.isLost(group, time)
                                 && !mustRecoverAlone(group, time)
                                 && history.lives.stream().anyMatch(life -> group.has(life, time))));
+    }
+
+    /** {@return whether a data member has been starting beside a serving one for longer than voters in memory may hold it} */
+    private boolean isHeldBesideOthers(double time) {
+        double from = time - Groups.SILENCE_MILLIS - SETTLE_MILLIS;
+        return history.dataLives().stream().anyMatch(life -> life.serves(from, time))
+                && history.dataLives().stream()
+                        .anyMatch(life -> life.started <= from && Math.min(life.ready, life.ended) > time);
     }
 
     /** The manual promises a recovery if one of two voters comes back at its address, unless there has been a rival. */

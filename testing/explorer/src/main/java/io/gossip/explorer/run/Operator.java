@@ -108,9 +108,8 @@ final class Operator {
             return group == null || !group.votersAt(now).all().contains(member.life());
         });
         Collections.shuffle(voters, random);
-        List<Application> crashed = voters.stream()
-                .limit(voters.size() / 2 + random.nextInt(1, 3))
-                .toList();
+        List<Application> crashed =
+                voters.stream().limit(voters.size() / 2 + random.nextInt(1, 3)).toList();
         crashed.forEach(random.nextBoolean() ? cluster::kill : cluster::powerOff);
         for (Application voter : crashed) {
             simulation.sleep(ofMillis(random.nextLong(MAX_GAP_MILLIS)));
