@@ -64,6 +64,23 @@ class StaleSeedTest {
     }
 
     @Test
+    void aNameThatHasLostItsAddressesIsReportedAlthoughTheirMembersRun() {
+        run(cluster -> {
+            cluster.form();
+            cluster.simulation.nameServer().put("former.test", () -> List.copyOf(cluster.listed));
+            Member added = cluster.other.start(new GossipNodeOptions(cluster.options).addSeedNode("former.test:7280"));
+            cluster.simulation.sleep(ofSeconds(40));
+            cluster.simulation.nameServer().put("former.test", List::of);
+
+            cluster.simulation.sleep(ofMinutes(7));
+
+            assertThat(problems(added))
+                    .singleElement()
+                    .satisfies(problem -> assertThat(problem.message()).contains("[former.test:7280]"));
+        });
+    }
+
+    @Test
     void shorterAbsencesDoNotAddUp() {
         run(cluster -> {
             cluster.form();

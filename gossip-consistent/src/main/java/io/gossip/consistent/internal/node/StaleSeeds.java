@@ -47,7 +47,6 @@ public final class StaleSeeds {
     private Map<String, Integer> missedRounds = Map.of();
 
     private List<GossipAddress> silent = List.of();
-    private List<String> unresolved = List.of();
     private long dueNanos;
     private boolean awaitsReplies;
     private volatile @Nullable Problem problem;
@@ -66,7 +65,6 @@ public final class StaleSeeds {
         }
         if (matters && !awaitsReplies) {
             silent.forEach(own::contact);
-            own.retryUnresolved().onSuccess(names -> unresolved = names);
             awaitsReplies = true;
             dueNanos = nowNanos + REPLY_NANOS;
             return;
@@ -74,7 +72,7 @@ public final class StaleSeeds {
         awaitsReplies = false;
         dueNanos = nowNanos + ROUND_NANOS;
         silent = matters ? awaited.get() : List.of();
-        unresolved = matters ? unresolved : List.of();
+        List<String> unresolved = matters ? own.lookups().unresolved() : List.of();
         Map<String, Integer> before = missedRounds;
         missedRounds = new TreeMap<>();
         Stream.concat(silent.stream().map(GossipAddress::toString), unresolved.stream())

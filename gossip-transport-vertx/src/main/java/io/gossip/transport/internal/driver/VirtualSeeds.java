@@ -2,7 +2,6 @@
 package io.gossip.transport.internal.driver;
 
 import io.gossip.core.identity.GossipAddress;
-import io.gossip.core.internal.table.Member;
 import io.gossip.transport.internal.socket.FlowTransport;
 import io.vertx.core.Future;
 import java.lang.System.Logger;
@@ -71,8 +70,14 @@ final class VirtualSeeds {
                 .onFailure(failure -> logger.log(Level.DEBUG, "cannot contact " + seed + " from a new port", failure));
     }
 
+    /** Lite members do not slow the others down, which need an answer of their own for a bootstrap. */
     private long liveMembers() {
-        return 1 + driver.members().others(true).filter(Member::isLive).count();
+        boolean isLite = driver.members().self().isLite();
+        return 1
+                + driver.members()
+                        .others(true)
+                        .filter(member -> member.isLive() && (isLite || !member.isLite()))
+                        .count();
     }
 
     private void contact(GossipAddress seed) {
