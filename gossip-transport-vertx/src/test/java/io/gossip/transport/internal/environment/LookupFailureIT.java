@@ -111,13 +111,14 @@ class LookupFailureIT {
             NO_RESPONSE_FLAG,      false
             OTHER_ID,              false
             """)
-    void theNameServerDecidesWhateverTheText(Response response, boolean isAnswer) throws IOException {
+    void theNameServerDecidesUnlessTheResolverReportsAnOutage(Response response, boolean isAnswer) throws IOException {
         int timeoutMillis = response == Response.SILENCE ? 20 : PATIENT_MILLIS;
         NameServers servers = new NameServers(List.of(serve(LOOPBACK, name -> response)), List.of(), 1, timeoutMillis);
 
-        for (String text : List.of(UNKNOWN, TEMPORARY, "Der Name oder der Dienst ist nicht bekannt")) {
+        for (String text : List.of(UNKNOWN, "Der Name oder der Dienst ist nicht bekannt")) {
             assertThat(isAnswer("shop", text, servers, true)).as(text).isEqualTo(isAnswer);
         }
+        assertThat(isAnswer("shop", TEMPORARY, servers, true)).isFalse();
     }
 
     @ParameterizedTest
