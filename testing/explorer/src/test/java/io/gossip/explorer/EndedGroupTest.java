@@ -15,6 +15,7 @@ import io.gossip.junit.internal.simulation.Port;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -207,12 +208,15 @@ class EndedGroupTest {
         });
     }
 
+    /** The lease of the data members is too short for this lock. */
     @Test
     void theLockOfALiteMemberThatIsCutOffEndsFirst() {
         Fleet.run(SEED, fleet -> {
-            fleet.options.setLockLease(ofSeconds(20));
             form(fleet, Bystander.PLAIN_SEED, 3);
+            Duration lease = fleet.options.getLockLease();
+            fleet.options.setLockLease(ofSeconds(20));
             fleet.start(0, 1);
+            fleet.options.setLockLease(lease);
             GossipLock held = hold(fleet);
             fleet.simulation.network().partition(List.of(fleet.workers.get(0).host()));
 

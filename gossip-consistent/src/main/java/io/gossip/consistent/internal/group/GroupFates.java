@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,7 +36,7 @@ public final class GroupFates {
     public static final GroupFates NONE = new GroupFates(List.of());
 
     /** What is known about the process of a member. */
-    public enum Process {
+    public enum State {
         LIVE,
         /** It is silent, has not announced a stop, and this data member has seen it live. */
         MISSED,
@@ -60,13 +59,15 @@ public final class GroupFates {
      * A member that uses consistent data, or may have done so.
      *
      * @param announcement its last group and role; empty if it has no group
+     * @param leaseMillis its {@code lock-lease}; 0 if it announces none
      */
     public record Peer(
             String name,
-            Process process,
+            State process,
             String announcement,
             boolean isLite,
             boolean isDurable,
+            long leaseMillis,
             @Nullable VoterRoster roster) {
         String group() {
             return RaftGroupMembershipAnnouncement.groupOf(announcement);
@@ -122,8 +123,8 @@ public final class GroupFates {
         List<String> voters = voters(configurations(group));
         return members(group)
                 .filter(Peer::votes)
-                .anyMatch(peer -> peer.process == Process.LIVE
-                        || (peer.process == Process.MISSED && peer.isIn(voters) && !isAbsent(peer)));
+                .anyMatch(peer -> peer.process == State.LIVE
+                        || (peer.process == State.MISSED && peer.isIn(voters) && !isAbsent(peer)));
     }
 
     /** {@return whether a group can never have a quorum again} */
@@ -144,7 +145,7 @@ public final class GroupFates {
         }
         boolean mayHaveOtherVoters = others.stream().anyMatch(peer -> peer.process.isSilent());
         return lastRosters(group).stream().anyMatch(VoterRoster::isLost)
-                || haveMajorities(configurations, peer -> peer.process == Process.LEFT && peer.hasRoster(group))
+                || haveMajorities(configurations, peer -> peer.process == State.LEFT && peer.hasRoster(group))
                 || (haveMajorities(configurations, peer -> peer.process.hasEnded()) && !mayHaveOtherVoters);
     }
 
@@ -174,7 +175,7 @@ public final class GroupFates {
     }
 
     private Stream<VoterRoster> rosters() {
-        return peers.stream().map(Peer::roster).filter(Objects::nonNull);
+        return peers.stream().flatMap(peer -> Stream.ofNullable(peer.roster));
     }
 
     private List<VoterRoster> lastRosters(String group) {
@@ -200,12 +201,16 @@ public final class GroupFates {
                 .collect(Collectors.toSet());
     }
 
-    /** {@return whether a member that may be running announces a group that has ended} It may still hold that group's locks. */
-    public boolean hasSurvivors() {
-        return peers.stream().anyMatch(peer -> !peer.process.hasEnded() && hasEnded(peer.group()));
+    /** {@return the longest lease of the silent members of ended groups, or 0} They may still hold those groups' locks. */
+    public long silentLeaseMillis() {
+        return peers.stream()
+                .filter(peer -> peer.process.isSilent() && hasEnded(peer.group()))
+                .mapToLong(Peer::leaseMillis)
+                .max()
+                .orElse(0);
     }
 
-    /** {@return the digests of the other groups that have ended, and that have {@linkplain #hasSurvivors survivors}} */
+    /** {@return the digests of the other groups that have ended, and whose members may still be running} */
     public List<String> endedBeside(String group) {
         return peers.stream()
                 .filter(peer -> !peer.process.hasEnded())
@@ -221,7 +226,7 @@ public final class GroupFates {
     /** {@return the live members that still announce a group that has ended} */
     public List<String> lingering() {
         return peers.stream()
-                .filter(peer -> peer.process == Process.LIVE && hasEnded(peer.group()))
+                .filter(peer -> peer.process == State.LIVE && hasEnded(peer.group()))
                 .map(Peer::name)
                 .toList();
     }
@@ -273,7 +278,7 @@ public final class GroupFates {
     private List<String> notLive(Predicate<Peer> filter) {
         return Stream.concat(
                         peers.stream().filter(peer -> peer.process.isSilent()),
-                        peers.stream().filter(peer -> peer.process == Process.REPLACED))
+                        peers.stream().filter(peer -> peer.process == State.REPLACED))
                 .filter(peer -> !peer.isLite && !peer.announcement.isEmpty() && filter.test(peer))
                 .limit(VoterRoster.MAX_LISTED)
                 .map(peer -> VoterRoster.digest(peer.name))

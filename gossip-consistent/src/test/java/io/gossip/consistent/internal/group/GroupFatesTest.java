@@ -42,10 +42,11 @@ class GroupFatesTest {
                 .orElse(null);
         return new GroupFates.Peer(
                 words.get(0),
-                GroupFates.Process.valueOf(words.get(1).toUpperCase(Locale.ROOT)),
+                GroupFates.State.valueOf(words.get(1).toUpperCase(Locale.ROOT)),
                 group + (words.contains("votes") ? " voter" : ""),
                 words.contains("lite"),
                 words.contains("durable"),
+                words.contains("patient") ? 20_000 : 5_000,
                 roster);
     }
 
@@ -135,6 +136,16 @@ class GroupFatesTest {
                         .loss(null))
                 .map(VoterRoster::group)
                 .contains(SUCCESSOR);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a left 1/a; x silent lite; y silent lite patient, 20000",
+        "a left 1/a; x silent lite; y live patient; z replaced patient, 5000",
+        "a silent votes 1/a; y silent lite patient, 0"
+    })
+    void silentMembersOfAnEndedGroupMayHoldLocksForTheirOwnLeases(String members, long millis) {
+        assertThat(fates(members).silentLeaseMillis()).isEqualTo(millis);
     }
 
     @Test

@@ -28,7 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.LongSupplier;
 
 /**
  * The rules of the Paxos rounds that choose the initial voters of a group. They follow from the messages that the processes send.
@@ -43,15 +43,16 @@ public final class BootstrapInvariants {
     }
 
     private final Findings findings;
-    private final Predicate<String> isLost;
+    private final LongSupplier lostGroups;
+    private final Map<String, Long> lostAtAcceptance = new HashMap<>();
     private final Map<PaxosBallot, Round> rounds = new HashMap<>();
     private final Map<String, PaxosBallot> promised = new HashMap<>();
     private final Map<String, PaxosBallot> accepted = new HashMap<>();
 
-    /** Creates the rules. The value of a group that {@code isLost} belongs to an earlier instance of Paxos. */
-    public BootstrapInvariants(Findings findings, Predicate<String> isLost) {
+    /** Creates the rules. Each of the {@code lostGroups} ends an instance of Paxos, whose values may then be forgotten. */
+    public BootstrapInvariants(Findings findings, LongSupplier lostGroups) {
         this.findings = findings;
-        this.isLost = isLost;
+        this.lostGroups = lostGroups;
     }
 
     /** Notes any message of a process. {@code majority} is that of its {@code expected-members}. */
@@ -63,8 +64,7 @@ public final class BootstrapInvariants {
                 check(
                         promise.accepted().equals(last)
                                 || (promise.accepted().equals(PaxosBallot.NONE)
-                                        && round(last).proposals.stream()
-                                                .anyMatch(value -> isLost.test(value.group()))),
+                                        && lostGroups.getAsLong() > lostAtAcceptance.getOrDefault(sender, 0L)),
                         sender,
                         message,
                         "hides what it has accepted");
@@ -83,6 +83,7 @@ public final class BootstrapInvariants {
             case Accepted response -> {
                 keepPromise(sender, response.ballot(), message);
                 accepted.put(sender, response.ballot());
+                lostAtAcceptance.put(sender, lostGroups.getAsLong());
                 round(response.ballot()).acceptors.add(sender);
             }
             case StartReplica start

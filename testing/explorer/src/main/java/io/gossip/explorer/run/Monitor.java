@@ -11,7 +11,6 @@ import io.gossip.consistent.internal.state.StateMachineOperation.Put;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Member;
 import io.gossip.explorer.check.Findings;
-import io.gossip.explorer.history.Group;
 import io.gossip.explorer.history.History;
 import io.gossip.explorer.history.Life;
 import io.gossip.explorer.invariant.BootstrapInvariants;
@@ -58,15 +57,16 @@ final class Monitor {
         this.findings = findings;
         this.hasConsistentData = scenario.hasConsistentData();
         this.leases = new LeaseInvariants(findings, name -> group(name).hasDiverged());
-        this.bootstrap = new BootstrapInvariants(findings, this::isLost);
+        this.bootstrap = new BootstrapInvariants(findings, this::lostGroups);
         this.maps = new MapWatch(history, findings, scenario.has(Trait.SMALL_LIMITS));
         this.gossip = new GossipWatch(findings);
     }
 
-    private boolean isLost(String name) {
-        Group group = history.groups.get(name);
+    private long lostGroups() {
         double now = cluster.now();
-        return group != null && !group.votersAt(now).haveMajority(voter -> voter.nodeEnded() > now);
+        return history.groups.values().stream()
+                .filter(group -> !group.votersAt(now).haveMajority(voter -> voter.nodeEnded() > now))
+                .count();
     }
 
     /** Follows a process that has just been started. */

@@ -28,7 +28,7 @@ class BootstrapInvariantsTest {
 
     private final Findings findings = new Findings(() -> 0);
     private final Set<String> lost = new HashSet<>();
-    private final BootstrapInvariants invariants = new BootstrapInvariants(findings, lost::contains);
+    private final BootstrapInvariants invariants = new BootstrapInvariants(findings, lost::size);
 
     BootstrapInvariantsTest() {
         send("a", new Promise(FIRST, PaxosBallot.NONE, null));
@@ -66,7 +66,7 @@ class BootstrapInvariantsTest {
     }
 
     @Test
-    void aPromiseMayOmitOnlyTheValueOfALostGroup() {
+    void aPromiseMayOmitOnlyAValueFromBeforeTheLossOfAGroup() {
         lost.add(VALUE.group());
         send("a", new Promise(SECOND, PaxosBallot.NONE, null));
         send("c", new Promise(SECOND, PaxosBallot.NONE, null));
