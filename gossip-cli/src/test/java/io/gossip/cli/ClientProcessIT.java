@@ -43,8 +43,11 @@ final class ClientProcessIT {
         LocalNode node = new LocalNode(vertx, "one").start();
         Path log = directory.resolve("classes");
 
+        // An AOT cache loads all its classes, whether the command uses them or not.
         try (GossipProcess members = GossipProcess.start(
-                List.of("-Xlog:class+load:file=\"" + log + '"'), Map.of(), node.arguments("members"))) {
+                List.of("-XX:AOTMode=off", "-Xlog:class+load:file=\"" + log + '"'),
+                Map.of(),
+                node.arguments("members"))) {
             members.awaitOut("(one) +live");
             assertThat(members.exitStatus()).isZero();
         }
