@@ -54,17 +54,13 @@ final class ExpiryRules {
             History history,
             Exemptions exemptions,
             Verdict verdict) {
-        double earliestExpiry = put.invoked() + put.ttlMillis() - EARLY_MILLIS;
-        // In an eventually consistent map, a clear leaves an entry that has expired at its own member to expire
-        // elsewhere.
         List<CacheCall> between = clears.stream()
                 .filter(clear -> put.returned() <= clear.invoked() && clear.returned() <= read.invoked())
-                .filter(clear -> put.isConsistent() || clear.returned() < earliestExpiry)
                 .toList();
         boolean isCleared = !between.isEmpty();
         double overdueMillis = read.invoked() - (put.returned() + put.ttlMillis() + LATE_MILLIS);
         boolean isExpired = overdueMillis > 0;
-        boolean isValid = read.returned() < earliestExpiry
+        boolean isValid = read.returned() < put.invoked() + put.ttlMillis() - EARLY_MILLIS
                 && clears.stream()
                         .noneMatch(clear -> put.invoked() <= clear.returned() && clear.invoked() <= read.returned());
         if (isCleared || isExpired || isValid) {

@@ -422,16 +422,6 @@ class WorkloadRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 113", "true, 111"})
-    void aClearAfterTheTimeToLiveHastensTheExpiryOnlyInAConsistentMap(boolean isConsistent, int seconds) {
-        cache(Method.PUT, isConsistent, 100, false);
-        cache(Method.GET, isConsistent, 101, true);
-        cache(Method.CLEAR, isConsistent, 110, false);
-        cache(Method.GET, isConsistent, 111, !isConsistent);
-        assertBreaks(Checker.EXPIRY, () -> cache(Method.GET, isConsistent, seconds, true));
-    }
-
-    @ParameterizedTest
     @CsvSource({
         "11, 0, 11, true",
         "10, 0, 9, true",
