@@ -74,7 +74,7 @@ public final class Exemptions {
         LEADER_IMPAIRED,
         /** Voters crashed before other members could take their places. */
         VOTERS_CRASHED,
-        /** A start completed after a fault had hidden half or more of the voters in memory for 35 s. The rollout went on, and stopped a voter that reached no heir. */
+        /** A start completed after a fault had hidden half or more of the voters in memory for 35 s. While that fault lasted, the rollout stopped a voter that reached no heir. */
         SILENT_VOTERS,
         /** The directories of half of the last voters were wiped, corrupted or replaced with older copies. */
         DISKS_LOST,

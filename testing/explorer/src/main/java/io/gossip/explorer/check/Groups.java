@@ -11,6 +11,7 @@ import io.gossip.explorer.history.Life;
 import io.gossip.explorer.history.Life.Ending;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.QuorumRecovery;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -164,28 +165,49 @@ final class Groups {
     @Nullable
     Reason forLostQuorum(Group group, Life last) {
         Reason reason = forLoss(group, last);
-        return history.isOrdinary ? Reason.SILENT_VOTERS.when(reason != null && wasGivenUp(group, last.ended)) : reason;
+        if (!history.isOrdinary) {
+            return reason;
+        }
+        boolean lackedHeir = reason == Reason.HEIR_UNREACHABLE || reason == Reason.NOBODY_STAYED;
+        return Reason.SILENT_VOTERS.when(lackedHeir && wasGivenUp(group, last));
     }
 
-    /** {@return whether nothing may have replaced the first group or needed an operator by a time} */
+    /** {@return whether nothing may replace the latest group, or need an operator, at a time} */
     boolean mustLast(double time) {
         return history.isOrdinary
-                && history.groups.values().stream().noneMatch(group -> isLost(group, time) && wasGivenUp(group, time));
+                && history.groups.values().stream()
+                        .filter(group -> group.born < time)
+                        .max(Comparator.comparingDouble(group -> group.born))
+                        .filter(group -> hasExcusedLoss(group, time))
+                        .isEmpty();
     }
 
-    /** {@return whether a start has completed by a time, while a long fault left that member no majority of the voters in memory} */
-    private boolean wasGivenUp(Group group, double time) {
+    private boolean hasExcusedLoss(Group group, double time) {
+        return history.dataLives().stream()
+                .filter(life -> life.ended <= time && group.equals(life.groupAt(life.ended)))
+                .filter(life -> isLost(group, life.ended) && !isLost(group, Math.nextDown(life.ended)))
+                .anyMatch(life -> forLostQuorum(group, life) != null);
+    }
+
+    /** {@return whether a long fault left a new member no majority of the voters in memory, and lasted until a voter then began to leave} */
+    private boolean wasGivenUp(Group group, Life leaver) {
         return !history.hasDisks
                 && history.dataLives().stream()
-                        .filter(life -> life.ready > group.born && life.ready <= time)
+                        .filter(life -> life.ready > group.born && life.ready <= leaver.leaving)
                         .anyMatch(life -> !group.votersAt(life.ready)
-                                .haveMajority(voter -> !faults.isBroken(
-                                        life,
-                                        voter,
-                                        life.ready,
-                                        life.ready,
-                                        fault -> Faults.hides(fault.step())
-                                                && fault.from() + SILENCE_MILLIS <= Math.min(life.ready, fault.to()))));
+                                .haveMajority(voter -> !staysSilent(voter, life, leaver.leaving)));
+    }
+
+    /** {@return whether one fault hid a voter from a member, from 35 s before that member's start completed until a time} */
+    private boolean staysSilent(Life voter, Life member, double until) {
+        return faults.isBroken(
+                member,
+                voter,
+                member.ready,
+                until,
+                fault -> Faults.hides(fault.step())
+                        && fault.from() + SILENCE_MILLIS <= member.ready
+                        && fault.to() >= until);
     }
 
     private @Nullable Reason forLoss(Group group, Life last) {

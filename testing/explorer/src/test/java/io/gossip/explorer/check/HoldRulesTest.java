@@ -37,20 +37,53 @@ class HoldRulesTest extends ForgedHistory {
         assertFails(Checker.RECOVERY);
     }
 
-    @Test
-    void aRolloutMayCostTheQuorumOnlyAfterVotersInMemoryWereSilentFor35Seconds() {
+    /** The last voter ends at 120 s, after a partition that began at 50 s. Returns the member that has started outside it. */
+    private Life loseGroupInRollout(long partitionSeconds, Ending ending) {
         history.isOrdinary = true;
-        disturb(Action.ISOLATE_PAIR, 1, 2, 50, 100);
+        disturb(Action.ISOLATE_PAIR, 1, 2, 50, partitionSeconds);
         Life joiner = start(4, 60);
+        joiner.ready = 85_000;
         first.voters.put(89_950.0, voters(two));
         end(one, 90, Ending.STOPPED);
-        end(two, 120, Ending.STOPPED);
+        end(two, 120, ending);
         recover("no quorum", false, 190_000, null);
         found("second", 200, null, joiner);
-        joiner.ready = 84_999;
+        return joiner;
+    }
+
+    private void assertLossIsNotExcused() {
         assertFails(Checker.QUORUM);
         assertFails(Checker.RECOVERY);
         assertFails(Checker.SUCCESSION);
+    }
+
+    @Test
+    void silentVotersExcuseNoLossInALaterFault() {
+        loseGroupInRollout(50, Ending.STOPPED);
+        disturb(Action.ISOLATE_PAIR, 1, 2, 115, 35);
+        assertLossIsNotExcused();
+    }
+
+    @Test
+    void silentVotersExcuseNoLossByACrash() {
+        loseGroupInRollout(100, Ending.CRASHED);
+        assertLossIsNotExcused();
+    }
+
+    @Test
+    void silentVotersExcuseNoLossOfTheNextGroup() {
+        end(loseGroupInRollout(100, Ending.STOPPED), 250, Ending.CRASHED);
+        assertExcused(Checker.SUCCESSION, Reason.NO_COPY_SURVIVED);
+
+        found("third", 300, null, start(5, 260));
+        assertFails(Checker.SUCCESSION);
+    }
+
+    @Test
+    void aRolloutMayCostTheQuorumOnlyAfterVotersInMemoryWereSilentFor35Seconds() {
+        Life joiner = loseGroupInRollout(100, Ending.STOPPED);
+        joiner.ready = 84_999;
+        assertLossIsNotExcused();
 
         joiner.ready = 85_000;
         assertExcused(Checker.QUORUM, Reason.SILENT_VOTERS);
