@@ -28,7 +28,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The rules of the Paxos rounds that choose the initial voters of a group. They follow from the messages that the processes send.
@@ -43,15 +44,17 @@ public final class BootstrapInvariants {
     }
 
     private final Findings findings;
-    private final LongSupplier lostGroups;
-    private final Map<String, Long> lostAtAcceptance = new HashMap<>();
+    private final Predicate<String> wasBorn;
+    private final Supplier<Set<String>> lostGroups;
+    private final Map<String, Set<String>> lostAtAcceptance = new HashMap<>();
     private final Map<PaxosBallot, Round> rounds = new HashMap<>();
     private final Map<String, PaxosBallot> promised = new HashMap<>();
     private final Map<String, PaxosBallot> accepted = new HashMap<>();
 
-    /** Creates the rules. Each of the {@code lostGroups} ends an instance of Paxos, whose values may then be forgotten. */
-    public BootstrapInvariants(Findings findings, LongSupplier lostGroups) {
+    /** Creates the rules. Each of the {@code lostGroups}, which were in memory, ends an instance of Paxos. */
+    public BootstrapInvariants(Findings findings, Predicate<String> wasBorn, Supplier<Set<String>> lostGroups) {
         this.findings = findings;
+        this.wasBorn = wasBorn;
         this.lostGroups = lostGroups;
     }
 
@@ -64,7 +67,8 @@ public final class BootstrapInvariants {
                 check(
                         promise.accepted().equals(last)
                                 || (promise.accepted().equals(PaxosBallot.NONE)
-                                        && lostGroups.getAsLong() > lostAtAcceptance.getOrDefault(sender, 0L)),
+                                        && round(last).proposals.stream()
+                                                .anyMatch(value -> mayForget(sender, value.group()))),
                         sender,
                         message,
                         "hides what it has accepted");
@@ -83,7 +87,7 @@ public final class BootstrapInvariants {
             case Accepted response -> {
                 keepPromise(sender, response.ballot(), message);
                 accepted.put(sender, response.ballot());
-                lostAtAcceptance.put(sender, lostGroups.getAsLong());
+                lostAtAcceptance.put(sender, lostGroups.get());
                 round(response.ballot()).acceptors.add(sender);
             }
             case StartReplica start
@@ -110,6 +114,14 @@ public final class BootstrapInvariants {
                     FlushRequest _,
                     FlushReply _ -> {}
         }
+    }
+
+    /** A value whose group is not born may still be chosen, until the loss of another group ends its instance. */
+    private boolean mayForget(String acceptor, String group) {
+        Set<String> lost = lostGroups.get();
+        return wasBorn.test(group)
+                ? lost.contains(group)
+                : !lostAtAcceptance.getOrDefault(acceptor, lost).containsAll(lost);
     }
 
     private Round round(PaxosBallot ballot) {

@@ -27,8 +27,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the {@linkplain io.gossip.explorer.invariant invariants} to the processes of a run. It runs none of their tasks, and does not change the run. */
@@ -57,16 +59,21 @@ final class Monitor {
         this.findings = findings;
         this.hasConsistentData = scenario.hasConsistentData();
         this.leases = new LeaseInvariants(findings, name -> group(name).hasDiverged());
-        this.bootstrap = new BootstrapInvariants(findings, this::lostGroups);
+        this.bootstrap = new BootstrapInvariants(findings, history.groups::containsKey, this::lostGroups);
         this.maps = new MapWatch(history, findings, scenario.has(Trait.SMALL_LIMITS));
         this.gossip = new GossipWatch(findings);
     }
 
-    private long lostGroups() {
+    /** {@return the names of the groups in memory whose voters that still run are no majority} */
+    private Set<String> lostGroups() {
+        if (history.hasDisks) {
+            return Set.of();
+        }
         double now = cluster.now();
         return history.groups.values().stream()
                 .filter(group -> !group.votersAt(now).haveMajority(voter -> voter.nodeEnded() > now))
-                .count();
+                .map(group -> group.name)
+                .collect(Collectors.toSet());
     }
 
     /** Follows a process that has just been started. */

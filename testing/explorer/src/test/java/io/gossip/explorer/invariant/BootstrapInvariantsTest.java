@@ -19,6 +19,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Breaks each rule of Paxos with a forged message. At first, a and b of three members have promised, and a has accepted its proposal. */
 class BootstrapInvariantsTest {
@@ -27,8 +29,10 @@ class BootstrapInvariantsTest {
     private static final InitialRaftGroupConfiguration VALUE = value(1);
 
     private final Findings findings = new Findings(() -> 0);
+    private final Set<String> born = new HashSet<>();
     private final Set<String> lost = new HashSet<>();
-    private final BootstrapInvariants invariants = new BootstrapInvariants(findings, lost::size);
+    private final BootstrapInvariants invariants =
+            new BootstrapInvariants(findings, born::contains, () -> Set.copyOf(lost));
 
     BootstrapInvariantsTest() {
         send("a", new Promise(FIRST, PaxosBallot.NONE, null));
@@ -40,6 +44,11 @@ class BootstrapInvariantsTest {
     private static InitialRaftGroupConfiguration value(long seed) {
         return new InitialRaftGroupConfiguration(
                 RaftGroupNameFormat.create(0, new SplittableRandom(seed)), List.of("a", "b", "c"));
+    }
+
+    private void lose(InitialRaftGroupConfiguration value) {
+        born.add(value.group());
+        lost.add(value.group());
     }
 
     private void send(String sender, ConsistentDataMessage message) {
@@ -66,8 +75,17 @@ class BootstrapInvariantsTest {
     }
 
     @Test
-    void aPromiseMayOmitOnlyAValueFromBeforeTheLossOfAGroup() {
-        lost.add(VALUE.group());
+    void aPromiseNamesTheValueOfARunningGroupAfterTheLossOfAnother() {
+        born.add(VALUE.group());
+        lose(value(3));
+        assertBreaks("a", new Promise(SECOND, PaxosBallot.NONE, null));
+    }
+
+    /** The lost group is that of the value, or another beside which the value's group was never born. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void aPromiseMayOmitOnlyAValueFromBeforeTheLossOfAGroup(long lostValue) {
+        lose(value(lostValue));
         send("a", new Promise(SECOND, PaxosBallot.NONE, null));
         send("c", new Promise(SECOND, PaxosBallot.NONE, null));
         send("c", new Accept(SECOND, value(2)));
