@@ -6,21 +6,34 @@ import static java.time.Duration.ofSeconds;
 
 import io.gossip.common.internal.status.Health;
 import io.gossip.consistent.ConsistentData;
+import io.gossip.consistent.internal.member.RaftGroupMember;
+import io.gossip.consistent.internal.message.VoterId;
+import io.gossip.explorer.run.Fields;
+import io.gossip.explorer.run.RaftProbe;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.StartHold;
+import io.microraft.impl.state.RaftState;
+import io.microraft.report.RaftGroupMembers;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,9 +90,10 @@ final class Rollout {
         SESSIONS_MISSING,
         SESSIONS_LOST,
         SECOND_GROUP,
+        /** One lineage of groups has given a number twice. */
         NUMBER_REPEATED,
         QUORUM_LOST,
-        /** The group is lost, and at most followed by another, after a member has started without a leader over 35 s into the fault. That is a known limit. */
+        /** The group is lost, and at most followed by another, after a member has started while the fault had separated it from half or more of the voters for 35 s. That is a known limit. */
         VOTERS_GIVEN_UP
     }
 
@@ -108,11 +122,17 @@ final class Rollout {
 
     private final List<Member> members = new ArrayList<>();
     private final Set<Member> terminating = new HashSet<>();
-    private final Set<Long> numbers = new HashSet<>();
+    private final Map<Member, RaftGroupMember> groupMembers = new HashMap<>();
+    private final Map<String, Host> hostsByRaftName = new HashMap<>();
+    private final Map<Member, Supplier<Optional<RaftProbe>>> replicas = new LinkedHashMap<>();
+    private final Map<String, Set<Long>> numbersByLineage = new HashMap<>();
     private final Set<String> lineages = new HashSet<>();
 
     /** The lineages that members have found working, with an entry for each change. */
     private final List<String> working = new ArrayList<>();
+
+    /** The hosts that the fault separates from all others. */
+    private final Set<Host> separated = new HashSet<>();
 
     private @Nullable Member paused;
     private boolean hasRepeated;
@@ -170,7 +190,7 @@ final class Rollout {
                                 .toList());
         hosts.subList(0, MEMBERS).forEach(host -> members.add(launch(host)));
         for (int i = 0; i < setup.workers; i++) {
-            workers.add(simulation.addHost("worker-" + i).start(options().setLiteMember(true)));
+            workers.add(follow(simulation.addHost("worker-" + i).start(options().setLiteMember(true))));
         }
         simulation.sleep(ofSeconds(8));
         Member first = members.get(0);
@@ -183,14 +203,48 @@ final class Rollout {
     }
 
     private Member launch(Host host) {
-        Member member = host.start(hosts.indexOf(host) < MEMBERS ? options() : change.apply(options()));
+        Member member = follow(host.start(hosts.indexOf(host) < MEMBERS ? options() : change.apply(options())));
+        replicas.put(member, RaftProbe.follow(member));
         member.ready().onSuccess(ready -> {
-            if (isFaultLong && !hasFaultEnded) {
-                member.call(vertx -> ConsistentData.of(vertx).status())
-                        .onSuccess(status -> hasStartedWithoutQuorum |= status.leader() == null);
+            if (isFaultLong && !hasFaultEnded && lineages.size() == 1) {
+                hasStartedWithoutQuorum |= isSeparatedFromQuorum(host, RaftState::committedGroupMembers)
+                        || isSeparatedFromQuorum(host, RaftState::effectiveGroupMembers);
             }
         });
         return member;
+    }
+
+    private Member follow(Member member) {
+        member.ready()
+                .onSuccess(ready -> Objects.requireNonNull(member.node())
+                        .group()
+                        .ifPresent(data -> {
+                            RaftGroupMember groupMember = (RaftGroupMember) Fields.get(data, "member");
+                            groupMembers.put(member, groupMember);
+                            hostsByRaftName.put(Fields.get(groupMember, "self").toString(), member.host());
+                        }));
+        return member;
+    }
+
+    /** {@return whether the fault separates a host from half or more of the voters, by the newest configuration in the running members' logs} */
+    private boolean isSeparatedFromQuorum(Host host, Function<RaftState, RaftGroupMembers> configuration) {
+        return replicas.entrySet().stream()
+                .filter(replica -> !replica.getKey().hasEnded())
+                .flatMap(replica -> replica.getValue().get().stream())
+                .map(replica -> configuration.apply(replica.state()))
+                .max(Comparator.comparingLong(RaftGroupMembers::getLogIndex))
+                .map(RaftGroupMembers::getVotingMembers)
+                .filter(voters -> 2
+                                * voters.stream()
+                                        .filter(voter -> areSeparated(host, (VoterId) voter))
+                                        .count()
+                        >= voters.size())
+                .isPresent();
+    }
+
+    private boolean areSeparated(Host host, VoterId voter) {
+        Host other = hostsByRaftName.get(voter.member());
+        return other != null && separated.contains(host) != separated.contains(other);
     }
 
     private GossipNodeOptions options() {
@@ -258,11 +312,11 @@ final class Rollout {
     private void beginFault() {
         int leaving = plan.step;
         List<Fault> parts = switch (plan.kind) {
-            case CUT_LEAVING -> cutOff(hosts.get(leaving));
-            case CUT_NEXT -> cutOff(hosts.get(leaving + 1));
-            case CUT_OTHER -> cutOff(hosts.get(leaving + 2));
-            case CUT_NEW -> cutOff(hosts.get(leaving + MEMBERS));
-            case CUT_OLD_FROM_NEW -> List.of(simulation.network().partition(oldSide()));
+            case CUT_LEAVING -> cutOff(List.of(hosts.get(leaving)));
+            case CUT_NEXT -> cutOff(List.of(hosts.get(leaving + 1)));
+            case CUT_OTHER -> cutOff(List.of(hosts.get(leaving + 2)));
+            case CUT_NEW -> cutOff(List.of(hosts.get(leaving + MEMBERS)));
+            case CUT_OLD_FROM_NEW -> cutOff(oldSide());
             case MUTE_OTHER -> mute(hosts.get(leaving + 2));
             case PAUSE_LEAVING -> pause(members.get(leaving));
             case PAUSE_OTHER -> pause(members.get(leaving + 2));
@@ -284,11 +338,13 @@ final class Rollout {
         return side;
     }
 
-    private List<Fault> cutOff(Host victim) {
-        return List.of(simulation.network().partition(List.of(victim)));
+    private List<Fault> cutOff(List<Host> side) {
+        separated.addAll(side);
+        return List.of(simulation.network().partition(side));
     }
 
     private List<Fault> mute(Host victim) {
+        separated.add(victim);
         return Stream.concat(hosts.stream(), workers.stream().map(Member::host))
                 .filter(other -> !other.equals(victim))
                 .map(other -> simulation.network().cut(victim, other))
@@ -297,7 +353,11 @@ final class Rollout {
 
     private List<Fault> pause(Member victim) {
         paused = victim;
-        return victim.hasEnded() ? List.of() : List.of(victim.pause());
+        if (victim.hasEnded()) {
+            return List.of();
+        }
+        separated.add(victim.host());
+        return List.of(victim.pause());
     }
 
     /** Once a second, one of the members takes a number and names its group. */
@@ -308,7 +368,7 @@ final class Rollout {
             member.call(vertx -> ConsistentData.of(vertx).status()).onSuccess(status -> {
                 String group = status.group();
                 if (group != null) {
-                    String lineage = group.substring(group.lastIndexOf('-') + 1);
+                    String lineage = lineage(group);
                     lineages.add(lineage);
                     if (status.trouble() == null
                             && (working.isEmpty() || !working.getLast().equals(lineage))) {
@@ -325,7 +385,20 @@ final class Rollout {
 
     private Future<Long> takeNumber(Member member) {
         return member.call(vertx -> vertx.sharedData().getCounter("invoice").compose(Counter::incrementAndGet))
-                .onSuccess(number -> hasRepeated |= !numbers.add(number));
+                .onSuccess(number -> record(member, number));
+    }
+
+    private void record(Member member, long number) {
+        String lineage = lineage(String.valueOf(
+                Objects.requireNonNull(groupMembers.get(member)).view().group()));
+        lineages.add(lineage);
+        hasRepeated |= !numbersByLineage
+                .computeIfAbsent(lineage, first -> new HashSet<>())
+                .add(number);
+    }
+
+    private static String lineage(String group) {
+        return group.substring(group.lastIndexOf('-') + 1);
     }
 
     private Result awaitRecovery() {
@@ -350,11 +423,11 @@ final class Rollout {
         for (Member member : Stream.concat(data.stream(), lite.stream()).toList()) {
             Future<Long> number = takeNumber(member);
             simulation.await(number::isComplete);
-            if (lineages.size() > 1) {
+            if (hasRepeated) {
+                return Result.NUMBER_REPEATED;
+            } else if (lineages.size() > 1) {
                 boolean isSuccessor = lineages.size() == 2 && working.size() <= 2;
                 return hasStartedWithoutQuorum && isSuccessor ? Result.VOTERS_GIVEN_UP : Result.SECOND_GROUP;
-            } else if (hasRepeated) {
-                return Result.NUMBER_REPEATED;
             } else if (number.failed()) {
                 return hasStartedWithoutQuorum ? Result.VOTERS_GIVEN_UP : Result.QUORUM_LOST;
             }
