@@ -10,6 +10,7 @@ import io.gossip.junit.internal.simulation.Host;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.PlainDatagrams;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Counter;
 import java.io.IOException;
@@ -21,12 +22,12 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that the default hold lets the usual clusters start without an operator. Each test prints its virtual time until all are ready. */
 @Tag("slow")
@@ -128,8 +129,9 @@ class UnattendedStartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void oneReplicaThatALoadBalancerLeadsToItself(boolean hasSecret, @TempDir Path directory) throws IOException {
+    @CsvSource({"false,", "true, REFUSE", "true, ACCEPT", "true, SEND"})
+    void oneReplicaThatALoadBalancerLeadsToItself(
+            boolean hasSecret, @Nullable PlainDatagrams plain, @TempDir Path directory) throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef".repeat(4));
         run(true, platform -> {
             Host balancer = platform.newHost();
@@ -137,7 +139,8 @@ class UnattendedStartTest {
             platform.simulation.network().forwardGossip(balancer, host);
             platform.options
                     .setSeedNodes(List.of(balancer.gossipAddress()))
-                    .setSecretFile(hasSecret ? secret.toString() : null);
+                    .setSecretFile(hasSecret ? secret.toString() : null)
+                    .setPlain(plain);
 
             platform.assertReady("one replica behind a load balancer", 36, () -> platform.start(host));
         });

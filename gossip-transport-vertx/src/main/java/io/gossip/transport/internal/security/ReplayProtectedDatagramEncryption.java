@@ -52,7 +52,7 @@ public final class ReplayProtectedDatagramEncryption {
          */
         void usesOtherSecret();
 
-        /** Reports that this session has encrypted the datagram, which is also rejected as a replay. */
+        /** Reports that this session has encrypted the datagram, which is never delivered. */
         default void echoed() {}
     }
 
@@ -160,8 +160,7 @@ public final class ReplayProtectedDatagramEncryption {
                             ? DatagramRejectionReason.NOT_OPENED
                             : DatagramRejectionReason.UNKNOWN_SECRET);
         } else if (header.session().equals(self)) {
-            sink.echoed();
-            sink.rejected(DatagramRejectionReason.REPLAYED);
+            handleEcho(header, content, source, sink);
         } else if (isReplay) {
             sink.rejected(DatagramRejectionReason.REPLAYED);
         } else if (header.kind() == MESSAGE && sender != null && isVerifiedSource) {
@@ -175,6 +174,21 @@ public final class ReplayProtectedDatagramEncryption {
             handleGreeting(header, sender, ByteBuffer.wrap(content), source, sink);
         } else {
             sink.rejected(DatagramRejectionReason.NOT_OPENED); // a kind of datagram from a later release
+        }
+    }
+
+    /**
+     * Handles a datagram of this session. A load balancer forwards a message from another port, so only a response comes from the
+     * address that leads back here. That response is an empty greeting: it gets none itself, and no datagram is shorter.
+     */
+    private void handleEcho(EncryptedDatagramHeader header, byte[] content, GossipAddress source, Sink sink) {
+        sink.echoed();
+        if (header.kind() == MESSAGE) {
+            sink.send(cipher.encrypt(GREETING, new byte[0]), source);
+        }
+        boolean isResponse = header.kind() == GREETING && content.length == 0;
+        if (!isResponse) {
+            sink.rejected(DatagramRejectionReason.REPLAYED);
         }
     }
 

@@ -198,6 +198,20 @@ class ReplayProtectedDatagramEncryptionTest {
     }
 
     @Test
+    void respondsToItsOwnMessageOnceAndWithoutAmplification() {
+        Member a = member(old);
+        a.sendText("", a);
+
+        arrive(inFlight.remove());
+        arrive(inFlight.remove());
+
+        assertThat(inFlight).isEmpty();
+        assertThat(recorded.get(1).datagram()).hasSameSizeAs(recorded.get(0).datagram());
+        assertThat(a.received).isEmpty();
+        assertThat(a.rejected).containsExactly(DatagramRejectionReason.REPLAYED);
+    }
+
+    @Test
     void addsTheDeclaredOverhead() {
         assertThat(member(old).encryption.encrypt(new byte[1_000]))
                 .hasSize(1_000 + ReplayProtectedDatagramEncryption.BYTES);
