@@ -153,6 +153,8 @@ class HoldTest {
             # the member sees | the observation names     | the advice names     | the way out
             silent silent     | 10.0.0.1:7280, 10.0.0.2   | remove them          | start-hold=off
             silent            | 10.0.0.1:7280             | network              | 30 s
+            silent expecting  | 10.0.0.1:7280             | publishNotReadyAddresses | start-hold=off
+            closed expecting  | 10.0.0.1:7280             | publishNotReadyAddresses | start-hold=off
             silent secret     | 7280] use another secret  | secret-file          | start-hold=off
             expecting closed  | 10.0.0.1:7280             | without waiting      | start-hold=off
             expecting silent  | 10.0.0.1:7280             | last of the listed   | start-hold=off
