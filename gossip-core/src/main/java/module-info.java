@@ -16,6 +16,7 @@ module io.gossip.core {
     exports io.gossip.core.internal.encoding to
             io.gossip.simulator;
     exports io.gossip.core.internal.hash to
+            io.gossip.consistent,
             io.gossip.simulator;
     exports io.gossip.core.internal.keys to
             io.gossip.cluster,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.consistent.internal.group;
 
+import io.gossip.core.internal.hash.Fingerprints;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -32,16 +33,9 @@ public record VoterRoster(
     private static final Pattern VALUE =
             Pattern.compile("([0-9a-z-]{1,40}) ([0-9]{1,18}) (lost|open)" + DIGESTS.repeat(4));
 
-    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
-    private static final long FNV_PRIME = 0x100000001b3L;
-
-    /** {@return the 64-bit FNV-1a hash of the UTF-16 code units of a name, in base 36} */
+    /** {@return the fingerprint of a name, in base 36} */
     public static String digest(String name) {
-        long hash = FNV_OFFSET;
-        for (int i = 0; i < name.length(); i++) {
-            hash = (hash ^ name.charAt(i)) * FNV_PRIME;
-        }
-        return Long.toUnsignedString(hash, Character.MAX_RADIX);
+        return Long.toUnsignedString(Fingerprints.of(name), Character.MAX_RADIX);
     }
 
     /** {@return the value of the gossip key} */

@@ -154,7 +154,7 @@ class GroupFatesTest {
                 new VoterRoster(SUCCESSOR, 7, true, digests("ab"), digests("abc"), List.of(), digests("g"));
 
         assertThat(VoterRoster.read(roster.write())).contains(roster);
-        assertThat(VoterRoster.digest("a")).isEqualTo(Long.toUnsignedString(0xaf63dc4c8601ec8cL, 36));
+        assertThat(VoterRoster.digest("a")).isEqualTo(Long.toUnsignedString(0x02c0bdbf481420f8L, 36));
     }
 
     @ParameterizedTest

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.hash;
 
+import java.nio.charset.StandardCharsets;
+
 /**
- * The hash functions of protocol V2. They are part of the wire protocol and must not change. They detect accidental
- * differences, but do not protect against forgery.
+ * The hash functions of protocol V2, of key ownership and of voter rosters. All members must agree on them, so they must not change.
+ * They detect accidental differences, but do not protect against forgery.
  */
 public final class Fingerprints {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -21,6 +23,11 @@ public final class Fingerprints {
             hash = (hash ^ (next & 0xff)) * FNV_PRIME;
         }
         return mix(hash);
+    }
+
+    /** {@return the hash of a text's UTF-8 bytes} An unpaired surrogate counts as a question mark. */
+    public static long of(String text) {
+        return of(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.ownership;
 
+import io.gossip.core.internal.hash.Fingerprints;
 import io.gossip.core.internal.text.Utf8;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,9 +25,6 @@ import java.util.stream.IntStream;
  * @param <T> the type of the candidates
  */
 public final class Rendezvous<T> {
-    private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
-    private static final long FNV_PRIME = 0x100000001b3L;
-
     /** Sorted by name, which breaks ties. */
     private final List<T> candidates;
 
@@ -54,21 +51,11 @@ public final class Rendezvous<T> {
 
     /** {@return the hash of a key or a name} An unpaired surrogate counts as a question mark. */
     public static long hash(String text) {
-        long hash = FNV_OFFSET_BASIS;
-        for (byte next : text.getBytes(StandardCharsets.UTF_8)) {
-            hash = (hash ^ (next & 0xff)) * FNV_PRIME;
-        }
-        return mix(hash);
+        return Fingerprints.of(text);
     }
 
     static long score(long keyHash, long nameHash) {
-        return mix(keyHash + nameHash);
-    }
-
-    private static long mix(long value) {
-        long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
-        return mixed ^ (mixed >>> 31);
+        return Fingerprints.mix(keyHash + nameHash);
     }
 
     /** {@return the number of candidates} */
