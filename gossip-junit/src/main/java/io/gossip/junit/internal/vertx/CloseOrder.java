@@ -1,24 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.junit.internal.vertx;
 
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.impl.EventBusImpl;
 import io.vertx.core.impl.deployment.DefaultDeploymentManager;
 import io.vertx.core.internal.CloseFuture;
 import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the order in which Vert.x closes things repeatable. It runs close hooks in the order of their identity hash codes, and undeploys
- * verticles in the hash order of ids that come from a JVM-wide counter.
+ * Makes the order in which Vert.x closes things repeatable. It runs close hooks in the order of their identity hash codes, undeploys
+ * verticles in the hash order of ids that come from a JVM-wide counter, and unregisters consumers in the order of a hash table that
+ * also holds random reply addresses.
  */
 public final class CloseOrder {
     /** Far above the ids of any real Vert.x instance in this JVM. */
     private static final long FIRST_DEPLOYMENT_ID = 1_000_000_000;
 
     private static final Field HOOKS = field(CloseFuture.class, "children");
+    private static final Field CONSUMERS = field(EventBusImpl.class, "handlerMap");
     private static final Field DEPLOYMENT_IDS = field(DefaultDeploymentManager.class, "nextId");
 
     private CloseOrder() {}
@@ -41,11 +46,20 @@ public final class CloseOrder {
     static void fix(CloseFuture owner) {
         Map<?, ?> hooks = (Map<?, ?>) read(HOOKS, owner);
         if (!(hooks instanceof LinkedHashMap)) {
-            try {
-                HOOKS.set(owner, hooks == null ? new LinkedHashMap<>() : new LinkedHashMap<>(hooks));
-            } catch (IllegalAccessException e) {
-                throw VertxSupport.unsupported(e);
-            }
+            write(HOOKS, owner, hooks == null ? new LinkedHashMap<>() : new LinkedHashMap<>(hooks));
+        }
+    }
+
+    /** Makes a closing event bus unregister its consumers in the order of their addresses. */
+    static void fix(EventBus bus) {
+        write(CONSUMERS, bus, new ConcurrentSkipListMap<>((Map<?, ?>) Objects.requireNonNull(read(CONSUMERS, bus))));
+    }
+
+    private static void write(Field field, Object owner, Object value) {
+        try {
+            field.set(owner, value);
+        } catch (IllegalAccessException e) {
+            throw VertxSupport.unsupported(e);
         }
     }
 

@@ -18,6 +18,7 @@ import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -25,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +85,33 @@ class MemberTest {
                     .isNotEmpty()
                     .allMatch(entry -> entry.level().equals(Level.INFO));
         });
+    }
+
+    @Test
+    void randomReplyAddressesDoNotChangeTheOrderInWhichConsumersEnd() {
+        assertThat(endsOfConsumersAfterRequests()).hasSize(100).isEqualTo(endsOfConsumersAfterRequests());
+    }
+
+    private static List<String> endsOfConsumersAfterRequests() {
+        List<String> ended = new ArrayList<>();
+        Simulation.run(1, simulation -> {
+            Member member = simulation.addHost("a").start(new GossipNodeOptions());
+            simulation.await(member.ready());
+            simulation.await(member.call(vertx -> {
+                // "Aa" and "BB" have the same hash code. A table that grows can reorder such neighbors.
+                List<String> addresses = IntStream.range(0, 100)
+                        .mapToObj(i -> i / 2 + (i % 2 == 0 ? "Aa" : "BB"))
+                        .toList();
+                addresses.forEach(address -> vertx.eventBus()
+                        .localConsumer(address, message -> message.reply(""))
+                        .endHandler(end -> ended.add(address)));
+                return Future.all(IntStream.range(0, 500)
+                        .mapToObj(i -> vertx.eventBus().request(addresses.getFirst(), ""))
+                        .toList());
+            }));
+            simulation.await(member.stop());
+        });
+        return ended;
     }
 
     @Test
