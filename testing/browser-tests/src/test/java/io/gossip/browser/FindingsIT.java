@@ -16,9 +16,11 @@ import io.gossip.core.engine.MemberVitals;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.wire.ProtocolVersion;
+import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.Readiness;
@@ -106,6 +108,30 @@ class FindingsIT {
         }
 
         assertThat(compared).containsExactlyInAnyOrderElementsOf(documentedKinds());
+    }
+
+    @Test
+    void aPausedProviderGetsOtherAdviceThanADeadOne() {
+        NodeIdentity self = new NodeIdentity("gateway", 1, GossipAddress.parse("127.0.0.1:1"));
+        NodeIdentity paused = new NodeIdentity("worker", 1, GossipAddress.parse("127.0.0.1:2"));
+        String service = JsonObject.of("type", "jobs", "sharded", false, "shard", 0, "host", "worker:80")
+                .encode();
+        List<MemberSnapshot> members = List.of(
+                member(self, MemberState.LIVE, Map.of()), member(paused, MemberState.LIVE, Map.of("service", service)));
+        ClusterSnapshot cluster = new ClusterSnapshot("shop", self, members, List.of());
+        JsonObject picture = ClusterPicture.of(0, cluster).toJson();
+        picture.getJsonArray("members").getJsonObject(1).put("overdue", true);
+
+        try (ScriptedNode node =
+                new ScriptedNode(cluster, List.of(), Map.of("snapshot", ClusterPicture.fromJson(picture)))) {
+            browser.openPage(node.httpPort());
+
+            browser.awaitText("#problems", "jobs");
+            assertThat(browser.text("#problems"))
+                    .contains("only paused members provide jobs: worker", "garbage collection")
+                    .doesNotContain("start a provider");
+            browser.reset();
+        }
     }
 
     /** {@return the kinds of the findings, which the page and the doctor show in the same words} */

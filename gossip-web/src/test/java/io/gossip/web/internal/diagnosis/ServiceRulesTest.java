@@ -43,7 +43,7 @@ class ServiceRulesTest {
         List<ListedMember> members = IntStream.range(0, offers.length)
                 .mapToObj(i -> new ListedMember(
                         new NodeIdentity("m" + i, 1, GossipAddress.parse("10.0.0." + i + ":7280")),
-                        offers[i].state() == OfferState.DEAD ? "dead" : "live",
+                        offers[i].reason().equals("why dead") ? "dead" : "live",
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
@@ -98,6 +98,16 @@ class ServiceRulesTest {
                 .isEqualTo("the service orders/2 has no provider. It is expired at m1 (why expired), and failing at m0,"
                         + " m2 (why failing)");
         assertThat(finding.advice()).contains("'gossip services orders --url http://here'");
+    }
+
+    @Test
+    void advisesToStartAProviderOnlyIfNoneIsMerelyPaused() {
+        Offer overdue = new Offer("orders", Optional.empty(), OfferState.DEAD, "paused for too long", true, false);
+
+        assertThat(findings(offer("orders", "dead!"), overdue, offer("jobs", "dead!")))
+                .map(Finding::text)
+                .containsExactly("no live member provides jobs", "only paused members provide orders: m1");
+        assertThat(findings(offer("orders", "ready"), overdue)).isEmpty();
     }
 
     @Test
