@@ -6,6 +6,7 @@
 
 import { ApiError, api } from './api.js';
 import { plural } from './format.js';
+import { nameOf } from './names.js';
 
 const FIRST_ROUND_MILLIS = 1_000; // the interval until the first few members have been compared
 const LATER_MILLIS = 10_000;
@@ -49,7 +50,7 @@ export class Agreement {
     const behind = fresh.filter(([, result]) => result.diff.differing > 0);
     const agreeing = fresh.length - behind.length;
     const note = behind.length
-      ? `${plural(behind[0][1].diff.differing, 'member')} seen differently by ${behind[0][1].name}`
+      ? `${plural(behind[0][1].diff.differing, 'member')} seen differently by ${nameOf(behind[0][1].nodeId)}`
       : `${plural(fresh.length, 'member')} compared, all agree`;
     return { figure: `${agreeing} of ${fresh.length}`, note, tone: behind.length ? 'left' : 'live' };
   }
@@ -81,7 +82,7 @@ export class Agreement {
     let next = null;
     for (const member of this.#others()) if (waiting(member) < (next ? waiting(next) : Infinity)) next = member;
     if (!next) return;
-    const result = { name: next.id.node_id, diff: null, at: now };
+    const result = { nodeId: next.id.node_id, diff: null, at: now };
     try {
       if (next.http) result.diff = await api.diff(next.id.node_id);
     } catch (failure) {

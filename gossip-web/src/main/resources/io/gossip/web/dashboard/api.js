@@ -105,6 +105,9 @@ export const api = {
     if (after !== undefined) query.set('after', after);
     return json(`keys?${query}`, { signal });
   },
+  /** The complete state. Only it has the keys of a generation that has a successor. */
+  state: (signal) => json('../../', { signal, headers: { Accept: 'application/json' } }),
+  ownEntry: (key) => json(`keys?${new URLSearchParams({ key })}`),
   /** Sets a key. With an entity tag, it fails with 412 unless the entry still has that tag. */
   setKey: (key, value, ttl, tag) =>
     json(`keys?${new URLSearchParams({ key, ttl: String(ttl) })}`, {
@@ -112,7 +115,8 @@ export const api = {
       headers: { 'Content-Type': 'text/plain; charset=utf-8', ...(tag && { 'If-Match': tag }) },
       body: value,
     }),
-  deleteKey: (key) => json(`keys?${new URLSearchParams({ key })}`, { method: 'DELETE' }),
+  /** Deletes a key, and fails with 412 unless the entry still has the entity tag. */
+  deleteKey: (key, tag) => json(`keys?${new URLSearchParams({ key })}`, { method: 'DELETE', headers: { 'If-Match': tag } }),
   /** The differences from another member's view, in the member list or in the keys of one member. */
   diff: (nodeId, keysOf) => {
     const query = new URLSearchParams({ node_id: nodeId });

@@ -28,7 +28,20 @@ export function repeatedNames(members) {
   return repeated;
 }
 
-/** @param {Member} one @param {Member} other two members with one node id or name */
+/** @param {Identity} id @returns {string} the name of one generation, as in the log of a member */
+function fullName(id) {
+  return `${id.node_id}/${id.generation_id}@${id.gossip_advertise_addr}`;
+}
+
+/**
+ * @template {{id: Identity, state: string}} T
+ * @param {T[]} members with one node id or name
+ * @returns {T|null} the one that the HTTP API takes it for: the live generation, or else the highest
+ */
+export function preferred(members) {
+  return members.reduce((found, member) => (!found || isPreferred(member, found) ? member : found), null);
+}
+
 function isPreferred(one, other) {
   const live = one.state === 'live';
   return live === (other.state === 'live') ? one.id.generation_id >= other.id.generation_id : live;
@@ -190,22 +203,29 @@ export class ClusterModel {
     return this.#preferred((id) => id.node_id === nodeId);
   }
 
-  /** @param {string} name a node id, or a name as the page shows it @returns {Member|null} */
+  /** @param {string} name a node id, a name as the page shows it, or a result of {@link selectorOf}; spaces may surround it @returns {Member|null} */
   byName(name) {
-    return this.byNodeId(name) ?? this.#preferred((id) => nameOf(id.node_id) === name);
+    const trimmed = name.trim();
+    return this.byNodeId(name) ?? this.byNodeId(trimmed) ?? this.#preferred((id) => nameOf(id.node_id) === trimmed || fullName(id) === trimmed);
+  }
+
+  /** @param {Member} member @returns {boolean} whether its node id stands for another generation */
+  hasSuccessor(member) {
+    return this.byNodeId(member.id.node_id) !== member;
+  }
+
+  /** @param {Member} member @returns {string} the text by which {@link byName} finds exactly this generation */
+  selectorOf(member) {
+    return this.hasSuccessor(member) ? fullName(member.id) : member.id.node_id;
   }
 
   /** @param {string} name as for {@link byName} @returns {string} the name itself if it is unknown, so that the node reports that */
   nodeIdOf(name) {
-    return this.byName(name)?.id.node_id ?? name;
+    return this.byName(name)?.id.node_id ?? name.trim();
   }
 
   #preferred(matches) {
-    let found = null;
-    for (const member of this.members.values()) {
-      if (matches(member.id) && (!found || isPreferred(member, found))) found = member;
-    }
-    return found;
+    return preferred([...this.members.values()].filter((member) => matches(member.id)));
   }
 
   /** @returns {{live: number, dead: number, left: number, keys: number}} */

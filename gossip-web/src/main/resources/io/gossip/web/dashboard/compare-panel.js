@@ -2,11 +2,12 @@
 /** Compares this member's view with another's. The node queries the peer; the page contacts only its own node. */
 
 import { api } from './api.js';
-import { repeatedNames } from './cluster-model.js';
+import { keyOf, preferred } from './cluster-model.js';
 import { setValue, valueCell } from './dialogs.js';
 import { byId, el, setAttribute, setName, setText } from './dom.js';
 import { count, plural } from './format.js';
-import { nameOf } from './names.js';
+import { groups } from './groups.js';
+import { nameOf, withNames } from './names.js';
 import { VirtualTable } from './virtual-table.js';
 
 export class ComparePanel {
@@ -30,10 +31,9 @@ export class ComparePanel {
     byId('compare-back').addEventListener('click', () => this.#compare(this.#other));
   }
 
-  /** Puts a member into the form, if this one can compare itself with it. @param {string} nodeId */
-  choose(nodeId) {
-    const member = this.#model.byNodeId(nodeId);
-    if (member?.state === 'live' && !this.#model.isSelf(member.id)) byId('compare-member').value = nameOf(nodeId);
+  /** Puts a member into the form, if this one can compare itself with it. @param {object} member */
+  choose({ id, state }) {
+    if (state === 'live' && !this.#model.isSelf(id)) byId('compare-member').value = nameOf(id.node_id);
   }
 
   /** @param {string} other node id @param {string} [member] the member whose keys to compare; by default, the member lists */
@@ -45,21 +45,20 @@ export class ComparePanel {
       const diff = await api.diff(other, member);
       if (request === this.#latest) this.#show(diff, member);
     } catch (failure) {
-      if (request === this.#latest) this.#showNothing('', `Cannot compare: ${failure.message}`);
+      if (request === this.#latest) this.#showNothing('', `Cannot compare: ${withNames(failure.message)}`);
     }
     byId('compare-back').hidden = member === undefined;
   }
 
   #show(diff, member) {
     const ofKeys = member !== undefined;
-    setText(byId('compare-what'), ofKeys ? `Key of ${member}` : 'Member');
+    setText(byId('compare-what'), ofKeys ? `Key of ${nameOf(member)}` : 'Member');
     const compared = ofKeys ? plural(diff.compared, 'key') : plural(diff.compared, 'member');
     if (!diff.differing) {
-      this.#showNothing(`${compared} compared`, `Both members have the same view${ofKeys ? ` of ${member}` : ''}.`);
+      this.#showNothing(`${compared} compared`, `Both members have the same view${ofKeys ? ` of ${nameOf(member)}` : ''}.`);
       return;
     }
-    const repeated = ofKeys ? new Set() : repeatedNames(diff.differences);
-    const rows = diff.differences.map((difference) => (ofKeys ? keyRow(difference) : memberRow(difference, repeated)));
+    const rows = ofKeys ? diff.differences.map(keyRow) : memberRows(diff.differences, this.#model.members);
     setText(byId('compare-tally'), `${count(diff.differing)} of ${compared} differ${diff.truncated ? ', the first are shown' : ''}`);
     byId('compare-empty').hidden = true;
     this.#table.scrollToTop();
@@ -93,14 +92,22 @@ export class ComparePanel {
   }
 }
 
-function memberRow({ id, here, there }, repeated) {
+/** The node compares keys by node id, so only the generation that the other member takes it for gets a link to them. */
+function memberRows(differences, listed) {
+  const known = new Map(listed);
+  for (const { id, there } of differences) known.set(keyOf(id), { id, state: there?.state });
+  const byName = groups([...known.values()], ({ id }) => nameOf(id.node_id));
   const side = (view) => view && `${view.state}, version ${count(view.max_version)}`;
-  const name = `${id.node_id}\n${id.generation_id}\n${id.gossip_advertise_addr}`;
-  const text = repeated.has(id.node_id) ? `${id.node_id} · generation ${id.generation_id}` : id.node_id;
-  return { name, text, nodeId: id.node_id, here: side(here), there: side(there) };
+  return differences.map(({ id, here, there }) => {
+    const namesakes = byName.get(nameOf(id.node_id));
+    const text = nameOf(id.node_id) + (namesakes.length > 1 ? ` · generation ${id.generation_id}` : '');
+    const isCurrent = preferred(namesakes.filter((member) => member.id.node_id === id.node_id)).id === id;
+    return { name: keyOf(id), text, nodeId: isCurrent ? id.node_id : undefined, here: side(here), there: side(there) };
+  });
 }
 
+/** The version comes first, because a cell cuts off the end of a long value. */
 function keyRow({ key, here, there }) {
-  const side = (view) => view && `${view.status === 'Delete' ? 'deleted' : view.value} · version ${count(view.version)}`;
+  const side = (view) => view && `version ${count(view.version)} · ${view.status === 'Delete' ? 'deleted' : view.value}`;
   return { name: key, text: key, here: side(here), there: side(there) };
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** The dialogs that show a long text, and that confirm a deletion. */
 
-import { byId, el, setAttribute, setText } from './dom.js';
+import { byId, el, oneLine, setAttribute, setText } from './dom.js';
 
 const MAX_TOOLTIP_LENGTH = 2_000;
 
@@ -31,15 +31,19 @@ export function setValue(cell, title, value) {
 /** @param {string} key @returns {Promise<boolean>} whether the user has confirmed */
 export function confirmDeletion(key) {
   const dialog = byId('delete-dialog');
-  setText(byId('delete-key'), key);
+  setText(byId('delete-key'), oneLine(key));
   dialog.returnValue = '';
   dialog.showModal();
   return new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.returnValue === 'delete'), { once: true }));
 }
 
-// The dialog can open under the pointer, so the second half of a double click must neither press a button nor move the focus.
-for (const type of ['mousedown', 'click']) {
-  byId('delete-dialog').addEventListener(type, (event) => {
-    if (event.detail > 1) event.preventDefault();
-  });
+/** Keeps the second half of a double click from pressing a button or moving the focus. @param {HTMLElement} element */
+export function ignoreSecondClick(element) {
+  for (const type of ['mousedown', 'click']) {
+    element.addEventListener(type, (event) => {
+      if (event.detail > 1) event.preventDefault();
+    });
+  }
 }
+
+ignoreSecondClick(byId('delete-dialog')); // it can open under the pointer

@@ -9,6 +9,11 @@ export function visible(text) {
   return text.replace(CONTROL, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
+/** Also escapes line breaks, which a name would otherwise show as a space, or not at all. */
+export function oneLine(text) {
+  return visible(text).replaceAll('\n', '\\u000a');
+}
+
 /**
  * @param {string} id of an element that the page is known to have
  * @returns {HTMLElement}
@@ -44,6 +49,7 @@ export function setText(node, text) {
 }
 
 const TAIL = 18; // characters
+const MIN_HEAD = 3; // characters; a narrower head has no room for its ellipsis
 
 /**
  * Shows a name. If it does not fit, its end stays visible, because generated names and paths differ there.
@@ -53,7 +59,7 @@ const TAIL = 18; // characters
  * @param {string} [suffix]
  */
 export function setName(node, text, suffix = '') {
-  const [name, more] = [visible(text), visible(suffix)];
+  const [name, more] = [oneLine(text), visible(suffix)];
   if (node.textContent === name + more) return;
   let cut = name.length - TAIL;
   if ((name.charCodeAt(cut) & 0xfc00) === 0xdc00) cut -= 1; // never split a surrogate pair
@@ -63,7 +69,7 @@ export function setName(node, text, suffix = '') {
   }
   const head = el('span', { class: 'head' }, name.slice(0, cut));
   const tail = name.slice(cut) + more;
-  head.style.maxWidth = `calc(100% - ${tail.length}ch)`;
+  head.style.maxWidth = `max(${MIN_HEAD}ch, 100% - ${tail.length}ch)`;
   node.replaceChildren(head, tail);
 }
 

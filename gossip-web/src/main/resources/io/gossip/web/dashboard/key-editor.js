@@ -1,28 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Sets and deletes keys of this member, and shows the result. */
+/** Sets and deletes keys of this member, one at a time, and shows the result. */
 
 import { api, has } from './api.js';
-import { confirmDeletion } from './dialogs.js';
-import { byId, setText } from './dom.js';
+import { confirmDeletion, ignoreSecondClick } from './dialogs.js';
+import { byId, oneLine, setText } from './dom.js';
 import { shorten } from './format.js';
+import { TextDraft } from './text-draft.js';
 
 const HINTS = {
   401: has('TOKENS') ? 'click Token to enter a bearer token' : 'reload the page to log in',
   403: 'permission denied',
-  412: 'the key has changed since you clicked Edit; click Edit again, or retype the key to overwrite it',
   413: 'key and value are too large',
 };
 
-/** A text area turns every kind of line break into LF. */
-function withLineBreaksOf(original, typed) {
-  if (typed === original.replace(/\r\n?/g, '\n')) return original;
-  return original.includes('\r\n') ? typed.replaceAll('\n', '\r\n') : typed;
-}
+const SET = {
+  pending: 'Setting',
+  done: (name, { version }) => `Set ${name}, version ${version}`,
+  conflict: 'the key has changed since you clicked Edit; click Edit again, or retype the key to overwrite it',
+};
+
+const DELETE = {
+  pending: 'Deleting',
+  done: (name) => `Deleted ${name}`,
+  conflict: 'the key has changed since you clicked Delete; check its new value',
+};
 
 export class KeyEditor {
   #onSet;
-  /** @type {{tag: string, value: string}|null} the entry that the form started from, until the user types another key */
+  /** @type {{key: string, tag?: string}|null} the entry that the form started from; it loses its tag when the user types a key */
   #edited = null;
+  #value = new TextDraft('');
+  #writing = false;
 
   /** @param {(key: string) => void} onSet called after a key was set */
   constructor(onSet) {
@@ -31,9 +39,9 @@ export class KeyEditor {
       event.preventDefault();
       this.#set();
     });
-    byId('new-key').addEventListener('input', () => {
-      this.#edited = null;
-    });
+    ignoreSecondClick(byId('key-set')); // after a quick write, it would submit the emptied form
+    byId('new-key').addEventListener('input', () => delete this.#edited?.tag);
+    byId('new-value').addEventListener('input', () => this.#value.update(byId('new-value').value));
     byId('new-value').addEventListener('keydown', (event) => {
       if (event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
       event.preventDefault();
@@ -43,43 +51,91 @@ export class KeyEditor {
 
   /** Puts an entry into the form. @param {object} entry @param {number|bigint} generation of its member */
   edit(entry, generation) {
-    this.#edited = { tag: `"${generation}.${entry.version}"`, value: entry.value };
-    byId('new-key').value = entry.key;
+    if (this.#writing) return;
+    this.#edited = { key: entry.key, tag: tagOf(entry, generation) };
+    this.#value = new TextDraft(entry.value);
+    byId('new-key').value = oneLine(entry.key);
     byId('new-value').value = entry.value;
-    byId('new-ttl').checked = entry.status === 'DeleteAfterTtl';
+    byId('new-ttl').checked = expires(entry);
     byId('new-value').focus();
   }
 
-  /** @param {string} key @returns {Promise<boolean>} whether it is deleted */
-  async remove(key) {
-    return (await confirmDeletion(key)) && this.#report(`Deleted ${shorten(key, 60)}`, () => api.deleteKey(key));
+  /**
+   * Deletes an entry if the user confirms that, and it has not changed by then.
+   *
+   * @param {object} entry
+   * @param {number|bigint} generation of its member
+   * @returns {Promise<boolean>} whether it is deleted
+   */
+  async remove(entry, generation) {
+    if (this.#writing || !(await confirmDeletion(entry.key))) return false;
+    return this.#write(DELETE, entry.key, () => api.deleteKey(entry.key, tagOf(entry, generation)), (current) => current === null);
   }
 
   async #set() {
-    const key = byId('new-key').value;
-    const done = await this.#report(
-      (response) => `Set ${shorten(key, 60)}, version ${response.version}`,
-      () => api.setKey(key, withLineBreaksOf(this.#edited?.value ?? '', byId('new-value').value), byId('new-ttl').checked, this.#edited?.tag),
-    );
-    if (!done) return;
+    if (this.#writing) return;
+    const typed = byId('new-key').value;
+    // The field cannot hold a line break, so it shows the edited key with escapes.
+    const { key, tag } = this.#edited && typed === oneLine(this.#edited.key) ? this.#edited : { key: typed };
+    this.#value.update(byId('new-value').value);
+    const value = this.#value.text;
+    const ttl = byId('new-ttl').checked;
+    const isDone = (current) => current?.value === value && expires(current) === ttl;
+    if (!(await this.#write(SET, key, () => api.setKey(key, value, ttl, tag), isDone))) return;
     this.#edited = null;
+    this.#value = new TextDraft('');
     byId('key-form').reset();
     byId('new-key').focus();
     this.#onSet(key);
   }
 
-  async #report(success, action) {
-    const outcome = byId('key-outcome');
+  /** @returns {Promise<boolean>} whether the write is known to be applied */
+  async #write(words, key, send, isDone) {
+    const name = shorten(oneLine(key), 60);
+    this.#setWriting(true);
+    show('pending', `${words.pending} ${name}…`);
     try {
-      const response = await action();
-      outcome.classList.remove('failed');
-      setText(outcome, typeof success === 'string' ? success : success(response));
+      show('done', words.done(name, await send().catch((failure) => entryIfDone(failure, key, isDone))));
       return true;
     } catch (failure) {
-      outcome.classList.add('failed');
-      const hint = HINTS[failure.status];
-      setText(outcome, `Failed: ${failure.message}${hint && hint !== failure.message ? ` (${hint})` : ''}`);
+      const hint = failure.status === 412 ? words.conflict : HINTS[failure.status];
+      if (isRefusal(failure)) show('failed', `Failed: ${failure.message}${hint && hint !== failure.message ? ` (${hint})` : ''}`);
+      else show('unknown', `The outcome is unknown: ${failure.message}. The member may still apply the change, so look for ${name} in the list.`);
       return false;
+    } finally {
+      this.#setWriting(false);
     }
   }
+
+  /** Disabled controls would lose the focus. */
+  #setWriting(writing) {
+    this.#writing = byId('new-key').readOnly = byId('new-value').readOnly = writing;
+    byId('keys').classList.toggle('writing', writing);
+  }
+}
+
+function tagOf(entry, generation) {
+  return `"${generation}.${entry.version}"`;
+}
+
+function expires(entry) {
+  return entry.status === 'DeleteAfterTtl';
+}
+
+/** Without a response, or after a timeout in the member or a proxy, the write may be applied nevertheless. */
+function isRefusal({ status }) {
+  return (status >= 400 && status < 500) || status === 507;
+}
+
+/** A repeated write fails its condition if the first attempt was applied. That is no failure, because the key is as the user wants it. */
+async function entryIfDone(failure, key, isDone) {
+  if (failure.status !== 412) throw failure;
+  const current = await api.ownEntry(key).catch(({ status }) => (status === 404 ? null : Promise.reject(failure)));
+  if (!isDone(current)) throw failure;
+  return current;
+}
+
+function show(state, text) {
+  byId('key-outcome').className = `outcome ${state}`;
+  setText(byId('key-outcome'), text);
 }

@@ -43,6 +43,13 @@ export class KeyList {
     this.more = more;
   }
 
+  /** @param {Object<string, object>} entries all of a member by key, with tombstones, as in the node's complete state */
+  fill(entries) {
+    this.more = false;
+    const all = Object.entries(entries).map(([key, entry]) => ({ key, ...entry }));
+    this.items = all.filter(({ key, status }) => status !== 'Delete' && this.#shows(key)).sort((a, b) => compareKeys(a.key, b.key));
+  }
+
   /** @param {{changes: object[]}} body a publication about this member @returns {boolean} whether anything shown changed */
   apply(body) {
     let changed = false;

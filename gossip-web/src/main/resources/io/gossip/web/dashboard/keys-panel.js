@@ -12,19 +12,21 @@ import { VirtualTable } from './virtual-table.js';
 
 const PAGE = 500;
 const NEAR_THE_END = 100; // rows before the last one at which the next page is loaded
+const RETRY_MILLIS = 2_000;
 
 export class KeysPanel {
   #model;
   #table;
   #editor;
-  #chosen = ''; // a node id, or a name as the page shows it
-  #nodeId = '';
-  #identityKey = ''; // the identity of the generation whose keys are listed
+  #chosen = ''; // the text by which the model finds the member
+  #identityKey = ''; // the identity of the generation that this text stood for last
+  #owner = null; // the identity that the node sent with the rows in the table
   #list = new KeyList('', false);
   #request = new AbortController();
   #loading = false;
   #missed = []; // publications that arrived while a page was loading; the page may not include them
-  #error = '';
+  #error = ''; // why the latest page did not load
+  #retry = 0;
   #wanted = null; // a newly set key to scroll to
   #needed = false; // once set, the panel stays open, so that it does not close while the user works in it
 
@@ -37,7 +39,7 @@ export class KeysPanel {
       create: () => this.#createRow(),
       update: (row, entry) => this.#updateRow(row, entry),
       onScroll: (last) => {
-        if (this.#list.more && last > this.#list.items.length - NEAR_THE_END) this.#loadMore();
+        if (this.#list.more && !this.#error && last > this.#list.items.length - NEAR_THE_END) this.#loadMore();
       },
     });
     byId('keys-show').addEventListener('click', () => {
@@ -52,7 +54,7 @@ export class KeysPanel {
     byId('key-member').addEventListener('change', () => {
       const field = byId('key-member');
       field.scrollLeft = field.scrollWidth; // generated names differ at the end
-      this.#chosen = field.value || field.defaultValue;
+      this.#chosen = field.value.trim() ? field.value : field.defaultValue;
       this.load();
     });
   }
@@ -69,9 +71,9 @@ export class KeysPanel {
     else byId('keys').classList.add('collapsed');
   }
 
-  /** Shows the keys of a member. @param {string} nodeId */
-  choose(nodeId) {
-    enter(byId('key-member'), nodeId);
+  /** Shows the keys of a member. @param {string} name by which the model finds it */
+  choose(name) {
+    enter(byId('key-member'), name);
   }
 
   /** Shows this node's own keys, unless the user has chosen others. */
@@ -89,12 +91,12 @@ export class KeysPanel {
   #reveal(key) {
     this.#wanted = key;
     if (!key.startsWith(byId('key-prefix').value)) enter(byId('key-prefix'), '');
-    if (this.#isOwn()) this.#draw();
+    if (this.#selectedIdentityKey() === keyOf(this.#model.self)) this.#draw();
     else this.choose(this.#model.self.node_id);
   }
 
   #revealWanted() {
-    if (this.#wanted === null || this.#loading) return;
+    if (this.#wanted === null || this.#loading || this.#error) return;
     const { items, more } = this.#list;
     const at = items.findIndex((entry) => entry.key === this.#wanted);
     if (at >= 0) {
@@ -106,15 +108,19 @@ export class KeysPanel {
   /** Loads the first page. */
   load() {
     if (!this.#chosen) return;
-    this.#nodeId = this.#model.nodeIdOf(this.#chosen);
+    clearTimeout(this.#retry);
     this.#request.abort();
     this.#request = new AbortController();
     this.#loading = false;
+    this.#error = '';
     this.#identityKey = this.#selectedIdentityKey();
     this.#list = new KeyList(byId('key-prefix').value, byId('key-reserved').checked);
     this.#list.more = true;
     this.#table.scrollToTop();
     this.#loadMore();
+    if (this.#owner && keyOf(this.#owner) === this.#identityKey) return; // the rows stay until the page arrives
+    this.#owner = null;
+    this.#draw();
   }
 
   #selectedIdentityKey() {
@@ -148,38 +154,59 @@ export class KeysPanel {
     this.#loading = true;
     this.#missed = [];
     try {
-      const after = list.items.at(-1)?.key;
-      const page = await api.keys(this.#nodeId, { prefix: list.prefix, reserved: list.reserved, after, limit: PAGE }, signal);
+      const member = this.#model.byName(this.#chosen);
+      const owner = await (member && this.#model.hasSuccessor(member) ? this.#readAll(member, list, signal) : this.#readPage(list, signal));
       if (signal.aborted) return;
-      list.append(page.keys, page.more);
-      for (const body of this.#missed) list.apply(body);
+      this.#owner = owner;
       this.#error = '';
     } catch (failure) {
       if (signal.aborted) return;
-      list.more = false;
       this.#error = failure instanceof ApiError ? failure.message : String(failure);
+      // The keys of a member that is not listed are loaded when it appears.
+      if (this.#identityKey) this.#retry = setTimeout(() => this.#loadMore(), RETRY_MILLIS);
     }
+    for (const body of this.#missed) list.apply(body);
     this.#loading = false;
     this.#draw();
   }
 
+  /** Appends the next page to the list. @returns {Promise<object>} the identity of its member */
+  async #readPage(list, signal) {
+    const query = { prefix: list.prefix, reserved: list.reserved, after: list.items.at(-1)?.key, limit: PAGE };
+    const page = await api.keys(this.#model.nodeIdOf(this.#chosen), query, signal);
+    list.append(page.keys, page.more);
+    return page.node;
+  }
+
+  /** Fills the list for a generation whose node id would select its successor. @returns {Promise<object>} its identity */
+  async #readAll(member, list, signal) {
+    const { node_states: states } = (await api.state(signal)).cluster_state;
+    list.fill(states.find((state) => keyOf(state.chitchat_id) === member.key)?.key_values ?? {});
+    return member.id;
+  }
+
   #draw() {
-    const { items, more, prefix } = this.#list;
+    const { items } = this.#list;
     this.#table.show(items);
-    setText(byId('keys-tally'), more ? `first ${count(items.length)}, more below` : plural(items.length, 'key'));
+    const [tally, note] = this.#describe();
+    setText(byId('keys-tally'), tally);
     byId('keys-empty').hidden = items.length > 0;
-    setText(byId('keys-empty'), this.#error || (prefix ? 'No key has this prefix.' : 'This member has no keys.'));
+    setText(byId('keys-empty'), note);
     this.#revealWanted();
   }
 
-  #isOwn() {
-    return this.#model.self?.node_id === this.#nodeId;
+  /** @returns {string[]} the tally, which has a total only once all is loaded, and the note for an empty table */
+  #describe() {
+    const { items, more, prefix } = this.#list;
+    if (!more) return [plural(items.length, 'key'), prefix ? 'No key has this prefix.' : 'This member has no keys.'];
+    if (items.length) return [`first ${count(items.length)}, ${this.#error ? 'the next did not load' : 'more below'}`, ''];
+    return this.#error ? ['not loaded', `Cannot load the keys: ${this.#error}`] : ['', 'Loading…'];
   }
 
   #createRow() {
     const row = el('tr', {}, el('td', { class: 'c-key' }), valueCell('c-value'), el('td', { class: 'c-number' }));
     const edit = el('button', { type: 'button', class: 'quiet', onclick: () => this.#editor.edit(row.entry, row.generation) }, 'Edit');
-    const remove = el('button', { type: 'button', class: 'quiet', onclick: () => this.#remove(row.entry.key) }, 'Delete');
+    const remove = el('button', { type: 'button', class: 'quiet', onclick: () => this.#remove(row) }, 'Delete');
     row.append(el('td', { class: 'c-status muted' }), el('td', { class: 'c-acts' }, edit, ' ', remove));
     return row;
   }
@@ -187,13 +214,13 @@ export class KeysPanel {
   #updateRow(row, entry) {
     const [key, value, version, status, acts] = row.cells;
     row.entry = entry;
-    row.generation = this.#model.self?.generation_id;
+    row.generation = this.#owner.generation_id;
     setName(key, entry.key);
     setAttribute(key, 'title', entry.key);
     setValue(value, entry.key, entry.value);
     setText(version, count(entry.version));
     setText(status, entry.status === 'DeleteAfterTtl' ? 'expires' : entry.status);
-    const own = this.#isOwn() && !entry.key.startsWith('gossip:');
+    const own = this.#model.isSelf(this.#owner) && !entry.key.startsWith('gossip:');
     const [edit, remove] = acts.children;
     edit.hidden = remove.hidden = !own;
     setAttribute(edit, 'aria-label', `Edit ${entry.key}`);
@@ -201,7 +228,7 @@ export class KeysPanel {
     setAttribute(row, 'class', entry.fresh ? 'fresh' : '');
   }
 
-  async #remove(key) {
-    if (await this.#editor.remove(key)) byId('key-view').focus();
+  async #remove({ entry, generation }) {
+    if (await this.#editor.remove(entry, generation)) byId('key-view').focus();
   }
 }

@@ -43,10 +43,10 @@ const agreement = new Agreement(model);
 const overview = new OverviewPanel(model, agreement);
 const keys = new KeysPanel(model);
 const compare = new ComparePanel(model);
-const members = new MembersPanel(model, (nodeId) => {
+const members = new MembersPanel(model, (member) => {
   keys.open();
-  keys.choose(nodeId);
-  compare.choose(nodeId);
+  keys.choose(model.selectorOf(member));
+  compare.choose(member);
   byId('keys').scrollIntoView({ block: 'nearest' });
 });
 const services = new ServicesPanel(model, (text) => {

@@ -34,10 +34,11 @@ export class MembersPanel {
   #sort = { column: 'name', descending: false };
   #onChoose;
   #repeated = new Set();
+  #chosen = null; // the member whose keys are shown
 
   /**
    * @param {import('./cluster-model.js').ClusterModel} model
-   * @param {(nodeId: string) => void} onChoose called when the user selects a member
+   * @param {(member: object) => void} onChoose called when the user selects a member
    */
   constructor(model, onChoose) {
     this.#model = model;
@@ -71,6 +72,7 @@ export class MembersPanel {
     const state = byId('member-state').value;
     const shown = [];
     this.#repeated = repeatedNames(this.#model.members.values());
+    this.#chosen = this.#model.byName(byId('key-member').value);
     for (const member of this.#model.members.values()) {
       if ((!state || member.state === state) && (!text || this.#isFoundBy(member, text))) shown.push(member);
     }
@@ -116,7 +118,7 @@ export class MembersPanel {
 
   #createRow() {
     const state = el('td', { class: 'c-state' }, el('span', { class: 'mark', 'aria-hidden': 'true' }), el('span'), el('small'));
-    const choose = el('button', { type: 'button', class: 'link', onclick: () => this.#onChoose(choose.value) });
+    const choose = el('button', { type: 'button', class: 'link', onclick: () => this.#onChoose(row.member) });
     const name = el('td', { class: 'c-name' }, choose, el('small', {}, el('span'), ' ', el('a', {}, 'dashboard')));
     const row = el('tr', {}, state, name, el('td', { class: 'c-service' }), el('td', { class: 'c-phi' }));
     row.append(el('td', { class: 'c-spark' }, spark()));
@@ -128,6 +130,7 @@ export class MembersPanel {
     const [state, name, service, phi, line, silence, heartbeat, keys, version] = row.cells;
     const { vitals, id } = member;
     const self = this.#model.isSelf(id);
+    row.member = member;
     setAttribute(row, 'class', member.state);
     const shownState = member.paused ? 'paused' : member.state;
     setAttribute(state, 'class', `c-state is-${shownState}`);
@@ -140,7 +143,7 @@ export class MembersPanel {
     const shownName = nameOf(id.node_id);
     setName(choose, shownName);
     choose.value = id.node_id;
-    setAttribute(choose, 'aria-current', [id.node_id, shownName].includes(byId('key-member').value) ? 'true' : null);
+    setAttribute(choose, 'aria-current', member === this.#chosen ? 'true' : null);
     setAttribute(choose, 'title', `Show the keys of ${id.node_id}, generation ${id.generation_id}`);
     const generation = this.#repeated.has(id.node_id) ? ` · generation ${id.generation_id}` : '';
     const tags = [member.role, member.zone].map((tag) => (tag ? `${tag} · ` : '')).join(''); // first, because a narrow cell cuts off the end

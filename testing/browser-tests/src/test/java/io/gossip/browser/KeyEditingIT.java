@@ -19,6 +19,14 @@ class KeyEditingIT {
     private static final String EDIT = "[aria-label='Edit note']";
     private static final String DELETE = "[aria-label='Delete note']";
 
+    /** A script that holds back the page's writes, as a frozen member does, until the test decides what becomes of each. */
+    private static final String HOLD_WRITES = """
+            const send = window.fetch;
+            window.writes = [];
+            window.fetch = (url, init) => !init.method ? send(url, init) : new Promise((respond, fail) =>
+              writes.push({ respond, fail, apply: () => send(url, { ...init, signal: null }) }));
+            """;
+
     private final Browser browser = Browser.open();
     private final DashboardCluster cluster = DashboardCluster.of("own", "other");
     private final GossipService own = cluster.member(0).service();
@@ -58,6 +66,85 @@ class KeyEditingIT {
 
         browser.awaitText("#key-outcome", "Set note");
         assertThat(stored()).isEqualTo(String.join(lineBreak, "one", "two", "three"));
+    }
+
+    @Test
+    void anEditKeepsEachLineBreakThatItDoesNotTouch() {
+        openWith("a\r\nb\nc\rd");
+
+        browser.click(EDIT);
+        browser.find("#new-value").sendKeys("!", Keys.chord(Keys.CONTROL, Keys.HOME), "?", Keys.ENTER);
+
+        browser.awaitText("#key-outcome", "Set note");
+        assertThat(stored()).isEqualTo("?a\r\nb\nc\rd!");
+    }
+
+    @Test
+    void anEditKeepsTheLineBreaksInTheNameOfAKey() {
+        String key = "a\nb\r\nc";
+        await(own.set(key, "old"));
+        open();
+        browser.awaitText("#key-view", visible(key));
+
+        browser.click("[aria-label^='Edit a']");
+        assertThat(browser.find("#new-key").getDomProperty("value")).isEqualTo(visible(key));
+        browser.type("#new-value", "new" + Keys.ENTER);
+
+        browser.awaitText("#key-outcome", "Set " + visible(key));
+        assertThat(await(own.get(key)).value()).isEqualTo("new");
+        assertThat(await(own.keys("a"))).hasSize(1);
+        await(own.delete(key));
+    }
+
+    @Test
+    void aDoubleClickOnSetWritesOnce() {
+        editWithHeldWrites("twice");
+
+        browser.doubleClick("#key-form [type=submit]");
+        browser.press(Keys.ENTER); // the button has the focus
+
+        assertThat(browser.run("return writes.length")).isEqualTo(1L);
+        browser.execute("writes[0].apply().then(writes[0].respond)");
+        browser.awaitText("#key-outcome", "Set note");
+        assertThat(stored()).isEqualTo("twice");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fail(new DOMException('', 'TimeoutError'))", "respond(new Response('', {status: 504}))"})
+    void aWriteThatTimesOutHasAnUnknownOutcomeAndCanBeRepeated(String timeout) {
+        editWithHeldWrites("late");
+        browser.press(Keys.ENTER);
+
+        browser.execute("writes[0]." + timeout);
+
+        browser.awaitText("#key-outcome", "The outcome is unknown");
+        browser.execute("writes[0].apply()");
+        browser.awaitText("#key-view td.c-value[title=late]", "late");
+
+        browser.press(Keys.ENTER);
+        browser.execute("writes[1].apply().then(writes[1].respond)");
+
+        browser.awaitText("#key-outcome", "Set note");
+        assertThat(stored()).isEqualTo("late");
+    }
+
+    @Test
+    void deleteSparesAValueThatChangedWhileItsDialogWasOpen() {
+        openWith("obsolete");
+        browser.click(DELETE);
+        await(own.set("note", "needed"));
+        browser.awaitText("#key-view", "needed");
+
+        browser.click("#delete-confirm");
+
+        browser.awaitText("#key-outcome", "the key has changed since you clicked Delete");
+        assertThat(stored()).isEqualTo("needed");
+
+        browser.click(DELETE);
+        browser.click("#delete-confirm");
+
+        browser.awaitText("#key-outcome", "Deleted note");
+        assertThat(await(own.keys("note"))).isEmpty();
     }
 
     @Test
@@ -138,6 +225,17 @@ class KeyEditingIT {
         assertThat(browser.find("#text-body").isDisplayed()).isFalse();
         browser.press(Keys.ENTER); // the focus is back on the value
         assertThat(browser.find("#text-body").isDisplayed()).isTrue();
+    }
+
+    private void editWithHeldWrites(String value) {
+        openWith("before");
+        browser.execute(HOLD_WRITES);
+        browser.click(EDIT);
+        browser.type("#new-value", value);
+    }
+
+    private static String visible(String name) {
+        return name.replace("\n", "\\u000a").replace("\r", "\\u000d");
     }
 
     private void openWith(String value) {

@@ -64,6 +64,7 @@ public final class DashboardResources {
             "services-panel.js",
             "singletons-panel.js",
             "style.css",
+            "text-draft.js",
             "url-state.js",
             "virtual-table.js");
 
