@@ -107,7 +107,6 @@ export const api = {
   },
   /** The complete state. Only it has the keys of a generation that has a successor. */
   state: (signal) => json('../../', { signal, headers: { Accept: 'application/json' } }),
-  ownEntry: (key) => json(`keys?${new URLSearchParams({ key })}`),
   /** Sets a key. With an entity tag, it fails with 412 unless the entry still has that tag. */
   setKey: (key, value, ttl, tag) =>
     json(`keys?${new URLSearchParams({ key, ttl: String(ttl) })}`, {

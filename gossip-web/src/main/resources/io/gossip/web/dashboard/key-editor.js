@@ -31,6 +31,7 @@ export class KeyEditor {
   #edited = null;
   #value = new TextDraft('');
   #writing = false;
+  #unanswered = new Set(); // the tags of the conditional writes whose outcome is unknown
 
   /** @param {(key: string) => void} onSet called after a key was set */
   constructor(onSet) {
@@ -56,7 +57,7 @@ export class KeyEditor {
     this.#value = new TextDraft(entry.value);
     byId('new-key').value = oneLine(entry.key);
     byId('new-value').value = entry.value;
-    byId('new-ttl').checked = expires(entry);
+    byId('new-ttl').checked = entry.status === 'DeleteAfterTtl';
     byId('new-value').focus();
   }
 
@@ -69,7 +70,7 @@ export class KeyEditor {
    */
   async remove(entry, generation) {
     if (this.#writing || !(await confirmDeletion(entry.key))) return false;
-    return this.#write(DELETE, entry.key, () => api.deleteKey(entry.key, tagOf(entry, generation)), (current) => current === null);
+    return this.#write(DELETE, entry.key, tagOf(entry, generation), (tag) => api.deleteKey(entry.key, tag));
   }
 
   async #set() {
@@ -80,8 +81,7 @@ export class KeyEditor {
     this.#value.update(byId('new-value').value);
     const value = this.#value.text;
     const ttl = byId('new-ttl').checked;
-    const isDone = (current) => current?.value === value && expires(current) === ttl;
-    if (!(await this.#write(SET, key, () => api.setKey(key, value, ttl, tag), isDone))) return;
+    if (!(await this.#write(SET, key, tag, () => api.setKey(key, value, ttl, tag)))) return;
     this.#edited = null;
     this.#value = new TextDraft('');
     byId('key-form').reset();
@@ -90,17 +90,22 @@ export class KeyEditor {
   }
 
   /** @returns {Promise<boolean>} whether the write is known to be applied */
-  async #write(words, key, send, isDone) {
+  async #write(words, key, tag, send) {
     const name = shorten(oneLine(key), 60);
     this.#setWriting(true);
     show('pending', `${words.pending} ${name}…`);
     try {
-      show('done', words.done(name, await send().catch((failure) => entryIfDone(failure, key, isDone))));
+      show('done', words.done(name, await send(tag)));
       return true;
     } catch (failure) {
       const hint = failure.status === 412 ? words.conflict : HINTS[failure.status];
-      if (isRefusal(failure)) show('failed', `Failed: ${failure.message}${hint && hint !== failure.message ? ` (${hint})` : ''}`);
-      else show('unknown', `The outcome is unknown: ${failure.message}. The member may still apply the change, so look for ${name} in the list.`);
+      if (!isRefusal(failure)) {
+        this.#unanswered.add(tag);
+        show('unknown', `The outcome is unknown: ${failure.message}. The member may still apply the change, so look for ${name} in the list.`);
+      } else if (failure.status === 412 && this.#unanswered.has(tag)) {
+        // Not even an equal value proves that the earlier attempt was applied, because another client may have written it.
+        show('unknown', `Not repeated: the key has changed, perhaps because your earlier attempt was applied. Look for ${name} in the list.`);
+      } else show('failed', `Failed: ${failure.message}${hint && hint !== failure.message ? ` (${hint})` : ''}`);
       return false;
     } finally {
       this.#setWriting(false);
@@ -118,21 +123,9 @@ function tagOf(entry, generation) {
   return `"${generation}.${entry.version}"`;
 }
 
-function expires(entry) {
-  return entry.status === 'DeleteAfterTtl';
-}
-
 /** Without a response, or after a timeout in the member or a proxy, the write may be applied nevertheless. */
 function isRefusal({ status }) {
   return (status >= 400 && status < 500) || status === 507;
-}
-
-/** A repeated write fails its condition if the first attempt was applied. That is no failure, because the key is as the user wants it. */
-async function entryIfDone(failure, key, isDone) {
-  if (failure.status !== 412) throw failure;
-  const current = await api.ownEntry(key).catch(({ status }) => (status === 404 ? null : Promise.reject(failure)));
-  if (!isDone(current)) throw failure;
-  return current;
 }
 
 function show(state, text) {

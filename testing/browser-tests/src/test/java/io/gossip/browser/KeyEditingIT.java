@@ -111,7 +111,7 @@ class KeyEditingIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"fail(new DOMException('', 'TimeoutError'))", "respond(new Response('', {status: 504}))"})
-    void aWriteThatTimesOutHasAnUnknownOutcomeAndCanBeRepeated(String timeout) {
+    void aWriteThatTimesOutHasAnUnknownOutcomeAndIsNotAppliedTwice(String timeout) {
         editWithHeldWrites("late");
         browser.press(Keys.ENTER);
 
@@ -124,8 +124,20 @@ class KeyEditingIT {
         browser.press(Keys.ENTER);
         browser.execute("writes[1].apply().then(writes[1].respond)");
 
-        browser.awaitText("#key-outcome", "Set note");
+        browser.awaitText("#key-outcome", "perhaps because your earlier attempt was applied");
         assertThat(stored()).isEqualTo("late");
+    }
+
+    @Test
+    void anotherClientsWriteOfTheSameValueIsNotReportedAsThisOne() {
+        openWith("5");
+        browser.click(EDIT);
+        await(own.set("note", "6"));
+        browser.awaitText("#key-view td.c-value[title='6']", "6");
+
+        browser.type("#new-value", "6" + Keys.ENTER);
+
+        browser.awaitText("#key-outcome", "the key has changed since you clicked Edit");
     }
 
     @Test
