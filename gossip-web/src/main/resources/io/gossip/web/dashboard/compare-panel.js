@@ -92,18 +92,26 @@ export class ComparePanel {
   }
 }
 
-/** The node compares keys by node id, so only the generation that the other member takes it for gets a link to them. */
-function memberRows(differences, listed) {
-  const known = new Map(listed);
-  for (const { id, there } of differences) known.set(keyOf(id), { id, state: there?.state });
+/** @param {object[]} differences of the member lists @param {Map<string, object>} listed this member's list, which has the rest */
+export function memberRows(differences, listed) {
+  const known = new Map([...listed].map(([key, member]) => [key, { id: member.id, here: member, there: member }]));
+  for (const difference of differences) known.set(keyOf(difference.id), difference);
   const byName = groups([...known.values()], ({ id }) => nameOf(id.node_id));
   const side = (view) => view && `${view.state}, version ${count(view.max_version)}`;
   return differences.map(({ id, here, there }) => {
     const namesakes = byName.get(nameOf(id.node_id));
     const text = nameOf(id.node_id) + (namesakes.length > 1 ? ` · generation ${id.generation_id}` : '');
-    const isCurrent = preferred(namesakes.filter((member) => member.id.node_id === id.node_id)).id === id;
-    return { name: keyOf(id), text, nodeId: isCurrent ? id.node_id : undefined, here: side(here), there: side(there) };
+    // The node compares keys by node id, so a link is correct only if neither side would take that for another generation.
+    const isComparable = isMeant(id, namesakes, 'there') && (!here || isMeant(id, namesakes, 'here'));
+    return { name: keyOf(id), text, nodeId: isComparable ? id.node_id : undefined, here: side(here), there: side(there) };
   });
+}
+
+/** @param {'here'|'there'} side @returns {boolean} false if that side takes the node id for another generation */
+function isMeant(id, namesakes, side) {
+  const generations = namesakes.filter((member) => member[side] && member.id.node_id === id.node_id);
+  const meant = preferred(generations.map((member) => ({ id: member.id, state: member[side].state })));
+  return meant === null || meant.id === id;
 }
 
 /** The version comes first, because a cell cuts off the end of a long value. */

@@ -173,6 +173,20 @@ class PageLogicIT {
     }
 
     @Test
+    void linksToTheKeysOfAGenerationOnlyIfBothSidesMeanIt() {
+        Object links = call("compare-panel.js", """
+                const view = (state) => (state === '-' ? null : { state, max_version: 1 });
+                const linked = (generations) => m.memberRows(generations.split(' ').map((states, i) => {
+                  const [here, there] = states.split('/').map(view);
+                  return { id: { node_id: 'a', generation_id: i + 1, gossip_advertise_addr: 'x' }, here, there };
+                }), new Map()).map(({ nodeId }) => nodeId ?? '-').join('');
+                return ['dead/live live/live', 'dead/live live/-', 'left/dead live/-', 'live/dead -/live', 'live/-'].map(linked).join(' ');
+                """);
+
+        assertThat(links).isEqualTo("-a -- -- -a a");
+    }
+
+    @Test
     void drawsALineWithGapsWherePhiWasUnknown() {
         Object path = call(
                 "history.js",
