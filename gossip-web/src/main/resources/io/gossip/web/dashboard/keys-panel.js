@@ -12,7 +12,8 @@ import { VirtualTable } from './virtual-table.js';
 
 const PAGE = 500;
 const NEAR_THE_END = 100; // rows before the last one at which the next page is loaded
-const RETRY_MILLIS = 2_000;
+const FIRST_RETRY_MILLIS = 2_000;
+const MAX_RETRY_MILLIS = 30_000; // an attempt may download the complete state
 
 export class KeysPanel {
   #model;
@@ -27,6 +28,7 @@ export class KeysPanel {
   #missed = []; // publications that arrived while a page was loading; the page may not include them
   #error = ''; // why the latest page did not load
   #retry = 0;
+  #retryMillis = 0;
   #wanted = null; // a newly set key to scroll to
   #needed = false; // once set, the panel stays open, so that it does not close while the user works in it
 
@@ -141,7 +143,12 @@ export class KeysPanel {
     if (this.#selectedIdentityKey() !== keyOf(body.node)) return;
     if (body.reset) this.#loadSoon();
     else if (this.#loading) this.#missed.push(body);
-    else if (this.#list.apply(body)) this.#drawSoon();
+    else if (this.#applyToRows(body)) this.#drawSoon();
+  }
+
+  /** Around a restart, the rows belong to another generation than the model has chosen. */
+  #applyToRows(body) {
+    return this.#owner !== null && keyOf(this.#owner) === keyOf(body.node) && this.#list.apply(body);
   }
 
   #loadSoon = debounce(() => this.load(), 200);
@@ -161,20 +168,22 @@ export class KeysPanel {
       this.#error = '';
     } catch (failure) {
       if (signal.aborted) return;
+      this.#retryMillis = this.#error ? Math.min(2 * this.#retryMillis, MAX_RETRY_MILLIS) : FIRST_RETRY_MILLIS;
       this.#error = failure instanceof ApiError ? failure.message : String(failure);
       // The keys of a member that is not listed are loaded when it appears.
-      if (this.#identityKey) this.#retry = setTimeout(() => this.#loadMore(), RETRY_MILLIS);
+      if (this.#identityKey) this.#retry = setTimeout(() => this.#loadMore(), this.#retryMillis);
     }
-    for (const body of this.#missed) list.apply(body);
+    for (const body of this.#missed) this.#applyToRows(body);
     this.#loading = false;
     this.#draw();
   }
 
-  /** Appends the next page to the list. @returns {Promise<object>} the identity of its member */
+  /** Appends the next page to the list, or starts again if the member has restarted since the previous one. @returns {Promise<object>} the identity of its member */
   async #readPage(list, signal) {
     const query = { prefix: list.prefix, reserved: list.reserved, after: list.items.at(-1)?.key, limit: PAGE };
     const page = await api.keys(this.#model.nodeIdOf(this.#chosen), query, signal);
-    list.append(page.keys, page.more);
+    if (list.items.length && keyOf(page.node) !== keyOf(this.#owner)) this.load();
+    else list.append(page.keys, page.more);
     return page.node;
   }
 
