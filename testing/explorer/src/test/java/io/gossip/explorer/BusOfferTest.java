@@ -29,7 +29,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -331,6 +333,92 @@ class BusOfferTest {
             shop.cluster.sleep(500);
             assertThat(requests).filteredOn(Future::succeeded).hasSameSizeAs(served);
         });
+    }
+
+    @Test
+    void aStopWaitsForTheRepliesOfAHandlerThatWasSetAfterTheOffer() {
+        OfferCluster.run(cluster -> {
+            Member member = cluster.add(Kind.MANAGER, node -> {});
+            String id = cluster.deploy(member, context -> {
+                MessageConsumer<Object> consumer = context.owner().eventBus().consumer(address, message -> {});
+                return registry(member)
+                        .offer("stock", consumer)
+                        .map(offer -> consumer.handler(
+                                request -> context.owner().setTimer(2_000, done -> request.reply("ok"))));
+            });
+            cluster.sleep(1_500);
+            Future<?> request = member.call(vertx -> vertx.eventBus().request(address, "count"));
+
+            assertThat(cluster.millisUntil(member.call(vertx -> vertx.undeploy(id))))
+                    .isBetween(2_000L, 3_000L);
+            assertThat(request.succeeded()).isTrue();
+        });
+    }
+
+    @Test
+    void anOfferChangesNoErrorOfTheBus() {
+        OfferCluster.run(cluster -> {
+            Member provider = cluster.add(Kind.MANAGER, node -> {});
+            Member other = cluster.add(Kind.MANAGER, node -> {});
+            cluster.call(
+                    other,
+                    vertx -> vertx.eventBus()
+                            .consumer("remote", request -> request.reply("ok"))
+                            .completion());
+            MessageConsumer<Object> prices = cluster.call(provider, vertx -> {
+                EventBus bus = vertx.eventBus();
+                bus.consumer("local", request -> request.reply("ok"));
+                bus.consumer("audit", BusOfferTest::replyWithoutEncoding);
+                return Future.succeededFuture(bus.consumer("prices", BusOfferTest::replyWithoutEncoding));
+            });
+            cluster.sleep(1_000);
+            for (String target : List.of("local", "remote")) { // the first use of an address is asynchronous
+                cluster.call(provider, vertx -> vertx.eventBus().request(target, "ping"));
+            }
+            List<String> before = errors(cluster, provider, other);
+
+            cluster.call(provider, vertx -> registry(provider).offer("prices", prices));
+
+            assertThat(before).doesNotContain("nothing");
+            assertThat(errors(cluster, provider, other)).isEqualTo(before);
+        });
+    }
+
+    private static List<String> errors(OfferCluster cluster, Member provider, Member other) {
+        List<String> errors = new ArrayList<>();
+        for (String target : List.of("local", "remote")) {
+            errors.addAll(cluster.call(provider, vertx -> {
+                EventBus bus = vertx.eventBus();
+                return Future.succeededFuture(List.of(
+                        thrownBy(() -> bus.send(target, unencodable())),
+                        thrownBy(() -> bus.publish(target, unencodable())),
+                        thrownBy(() -> bus.request(target, unencodable())),
+                        thrownBy(() -> bus.sender(target).write(unencodable()))));
+            }));
+        }
+        for (String target : List.of("audit", "prices")) {
+            errors.add(cluster.call(
+                    other,
+                    vertx -> vertx.eventBus().<String>request(target, "tea").map(Message::body)));
+        }
+        return errors;
+    }
+
+    private static void replyWithoutEncoding(Message<Object> request) {
+        request.reply(thrownBy(() -> request.reply(unencodable())));
+    }
+
+    private static JsonObject unencodable() {
+        return JsonObject.of("owner", new Object());
+    }
+
+    private static String thrownBy(Runnable action) {
+        try {
+            action.run();
+            return "nothing";
+        } catch (RuntimeException thrown) {
+            return thrown.getClass().getName();
+        }
     }
 
     @Test

@@ -10,11 +10,27 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** An offered consumer, with the context that has offered it. Thread-safe. */
-record BusConsumer(MessageConsumer<?> consumer, Context context) {
+/**
+ * An offered consumer, with the context that has offered it. Thread-safe.
+ *
+ * @param deliveries null if Vert.x hides the handler. The consumer then always seems to have work, so that its stop cuts none off
+ */
+record BusConsumer(MessageConsumer<?> consumer, Context context, @Nullable Deliveries deliveries) {
+    /** Begins to watch a consumer. One that was offered before keeps its work in progress. */
+    static BusConsumer watch(MessageConsumer<?> consumer, Context context, LongSupplier clock) {
+        return new BusConsumer(
+                consumer,
+                context,
+                MessageConsumers.tap(consumer, new Deliveries(clock))
+                        .map(Deliveries.class::cast)
+                        .orElse(null));
+    }
+
     String address() {
         return consumer.address();
     }
@@ -47,8 +63,19 @@ record BusConsumer(MessageConsumer<?> consumer, Context context) {
             if (!consumer.isRegistered()) {
                 return Future.failedFuture(new CheckFailure("consumer not registered"));
             }
+            if (deliveries != null) {
+                MessageConsumers.tap(consumer, deliveries); // the application may have set another handler
+            }
             return given == null ? Future.succeededFuture() : given.get();
         };
+    }
+
+    BooleanSupplier idle() {
+        return deliveries == null ? () -> false : deliveries.idle();
+    }
+
+    BooleanSupplier answered() {
+        return deliveries == null ? () -> false : deliveries.answered();
     }
 
     /** Takes the consumer off the bus. It still handles the messages that it has got. */

@@ -52,7 +52,6 @@ final class BusOffers {
     private final LastingContext loop;
     private final LongSupplier clock;
     private final Claims claims;
-    private final Deliveries deliveries;
 
     /** Each stays until its consumers are unregistered, which a blocked context can delay beyond the end of its claim. */
     private final Map<Claim, Binding> bindings = new LinkedHashMap<>();
@@ -61,7 +60,6 @@ final class BusOffers {
         this.loop = loop;
         this.clock = clock;
         this.claims = claims;
-        deliveries = new Deliveries(loop.context().owner().eventBus(), clock);
     }
 
     /** An address has one routing key, so it can follow the state of only one offer. */
@@ -81,20 +79,14 @@ final class BusOffers {
                 .consumers;
         consumers.removeIf(known -> known.equals(consumer) || !known.consumer().isRegistered());
         consumers.add(consumer);
-        watchAddresses();
     }
 
     /** Forgets the consumers of a claim, without unregistering them. */
     void remove(Claim claim) {
         Binding binding = bindings.remove(claim);
         if (binding != null) {
-            watchAddresses();
             route(binding);
         }
-    }
-
-    private void watchAddresses() {
-        deliveries.watch(bindings.values().stream().map(Binding::address).collect(Collectors.toSet()));
     }
 
     /** Brings the routing key of a claim's address in line with the current claims. It does nothing for a server. */
@@ -156,12 +148,18 @@ final class BusOffers {
             return Future.succeededFuture();
         }
         long endNanos = endNanos();
-        BooleanSupplier isIdle = deliveries.idle(binding.address);
+        BooleanSupplier isIdle = all(binding, BusConsumer::idle);
         return loop.poll(() -> hasSuccessor(binding) || isIdle.getAsBoolean(), POLL_MILLIS, IDLE_MILLIS)
                 .compose(idle -> {
                     binding.consumers.forEach(BusConsumer::detach);
                     return finish(binding, endNanos, BusConsumer::unregister, () -> remove(claim));
                 });
+    }
+
+    /** It asks every consumer each time, because an answer can refer to the previous question. */
+    private static BooleanSupplier all(Binding binding, Function<BusConsumer, BooleanSupplier> question) {
+        List<BooleanSupplier> answers = binding.consumers.stream().map(question).toList();
+        return () -> answers.stream().map(BooleanSupplier::getAsBoolean).reduce(true, Boolean::logicalAnd);
     }
 
     private boolean hasSuccessor(Binding ending) {
@@ -194,7 +192,7 @@ final class BusOffers {
                                 loop.call(() -> afterBacklog.apply(consumer).<Void>mapEmpty())))
                 .toList();
         Future<Void> answered = Future.join(ended)
-                .compose(done -> loop.poll(deliveries.answered(binding.address), POLL_MILLIS, millisUntil(endNanos)))
+                .compose(done -> loop.poll(all(binding, BusConsumer::answered), POLL_MILLIS, millisUntil(endNanos)))
                 .andThen(done -> afterReplies.run());
         return loop.within(Math.max(0, millisUntil(endNanos)) + 2 * POLL_MILLIS, answered)
                 .otherwiseEmpty();
