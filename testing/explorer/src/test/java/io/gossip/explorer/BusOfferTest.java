@@ -53,6 +53,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the offers of event bus consumers. */
 @Tag("slow")
 class BusOfferTest {
+    private static final String PAUSED = "stock paused: its consumer is paused or busy";
+
     private final List<Member> served = new ArrayList<>();
     private final List<Member> heard = new ArrayList<>();
     private final Set<Member> sick = new HashSet<>();
@@ -248,11 +250,68 @@ class BusOfferTest {
             shop.load(shop.caller);
             busy.add(shop.one);
             shop.cluster.sleep(6_000);
-            assertThat(states(shop.caller)).containsExactly("stock paused: its server is busy", "stock ready");
+            assertThat(states(shop.caller)).containsExactly(PAUSED, "stock ready");
             assertThat(shop.servingFor(500)).containsExactly(shop.two);
 
             shop.drain(shop.two);
             assertThat(shop.servingFor(500)).containsExactly(shop.one);
+        });
+    }
+
+    /** The other instance in the member keeps running. */
+    @Test
+    void aPausedConsumerIsAvoidedUntilItResumesAndNeverFails() {
+        run(shop -> {
+            MessageConsumer<?> consumer = requireNonNull(consumers.get(shop.one));
+            shop.cluster.call(shop.one, vertx -> Future.succeededFuture(consumer.pause()));
+            shop.cluster.sleep(4_500);
+            assertThat(states(shop.caller)).containsExactly(PAUSED, "stock ready");
+            shop.load(shop.caller);
+            shop.load(shop.one);
+            assertThat(shop.servingFor(2_000)).containsExactly(shop.two);
+            shop.assertNoRequestFailed();
+
+            shop.cluster.sleep(70_000);
+            assertThat(states(shop.caller)).containsExactly(PAUSED, "stock ready");
+            assertThat(shop.cluster.log()).containsOnlyOnce("is paused or has a backlog");
+
+            shop.cluster.call(shop.one, vertx -> Future.succeededFuture(consumer.resume()));
+            shop.cluster.sleep(1_500);
+            isLoading = true;
+            assertThat(shop.servingFor(500)).hasSize(2);
+            shop.assertNoRequestFailed();
+        });
+    }
+
+    /** Each of the member's two consumers pauses for each message, and gets one every 80 ms. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aConsumerThatPausesForEachMessageIsAvoidedOnlyIfItFallsBehind(boolean isSlow) {
+        run(shop -> {
+            shop.undeploy(shop.one);
+            Deployable worker = context -> {
+                MessageConsumer<Object> consumer = context.owner().eventBus().consumer(address);
+                consumer.handler(request -> {
+                    served.add(shop.one);
+                    consumer.pause();
+                    context.owner().setTimer(isSlow ? 250 : 75, done -> {
+                        request.reply("ok");
+                        consumer.resume();
+                    });
+                });
+                return registry(shop.one).offer("stock", consumer);
+            };
+            shop.cluster.deploy(shop.one, worker);
+            shop.cluster.deploy(shop.one, worker);
+            shop.load(shop.caller);
+
+            assertThat(shop.servingFor(60_000)).hasSize(2);
+
+            assertThat(shop.cluster.log().contains("is paused or has a backlog"))
+                    .isEqualTo(isSlow);
+            isLoading = false;
+            shop.cluster.sleep(20_000);
+            shop.assertNoRequestFailed();
         });
     }
 

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deliveries null if Vert.x hides the handler. The consumer then always seems to have work, so that its stop cuts none off
  */
-record BusConsumer(MessageConsumer<?> consumer, Context context, @Nullable Deliveries deliveries) {
+record BusConsumer(
+        MessageConsumer<?> consumer,
+        Context context,
+        @Nullable Deliveries deliveries) {
     /** Begins to watch a consumer. One that was offered before keeps its work in progress. */
     static BusConsumer watch(MessageConsumer<?> consumer, Context context, LongSupplier clock) {
         return new BusConsumer(
@@ -65,9 +68,15 @@ record BusConsumer(MessageConsumer<?> consumer, Context context, @Nullable Deliv
             }
             if (deliveries != null) {
                 MessageConsumers.tap(consumer, deliveries); // the application may have set another handler
+                deliveries.sample(MessageConsumers.waiting(consumer));
             }
             return given == null ? Future.succeededFuture() : given.get();
         };
+    }
+
+    /** {@return whether the consumer was paused or had a lasting {@link Backlog} at its latest check} */
+    boolean isStalled() {
+        return deliveries != null && deliveries.isStalled();
     }
 
     BooleanSupplier idle() {

@@ -26,6 +26,7 @@ final class Checks {
     private Runnable afterEach = () -> {};
     private boolean hasPassed;
     private boolean wasBusy;
+    private boolean wasStalled;
 
     /** Null unless the checks fail. It outlasts brief changes of the exception, because each change is sent to all members. */
     private @Nullable String cause;
@@ -43,6 +44,11 @@ final class Checks {
     boolean areBusy() {
         return running.stream().anyMatch(OfferCheck::isBusy)
                 && running.stream().filter(OfferCheck::passes).allMatch(OfferCheck::isBusy);
+    }
+
+    /** {@return whether any consumer is stalled} One is enough, because Vert.x deals a member's messages to its consumers in turn. */
+    boolean hasStalled() {
+        return running.stream().anyMatch(OfferCheck::isStalled);
     }
 
     /** {@return whether the checks fail, and the server is no longer starting} */
@@ -108,6 +114,13 @@ final class Checks {
                     "The server of " + latest.offer + " is too busy for its check, so callers prefer others");
         }
         wasBusy = areBusy();
+        boolean isStalled = hasStalled();
+        if (isStalled && !wasStalled) {
+            LOG.log(
+                    Level.INFO,
+                    "A consumer of " + latest.offer + " is paused or has a backlog, so senders prefer other members");
+        }
+        wasStalled = isStalled;
         if (pass()) {
             if (cause != null) {
                 LOG.log(Level.INFO, "The check of " + latest.offer + " passes, so it is listed unless it is drained");

@@ -100,7 +100,11 @@ final class Claims {
                         claim.offer,
                         claim.offerState(drainedNames.covers(node, key.name())),
                         claim.cause(),
-                        claim.checks.areBusy()));
+                        claim.checks.areBusy() || hasStalled(node, key)));
+    }
+
+    private boolean hasStalled(GossipNode node, OfferKey key) {
+        return key.bus() && shown(node).anyMatch(claim -> claim.hasKeyOf(key) && claim.checks.hasStalled());
     }
 
     /** {@return the claims that have a state at a node} */

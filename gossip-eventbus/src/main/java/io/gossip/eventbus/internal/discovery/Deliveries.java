@@ -34,6 +34,10 @@ final class Deliveries implements MessageConsumers.Tap {
     }
 
     private final LongSupplier clock;
+    private final Backlog backlog = new Backlog();
+
+    /** All calls of the handler. */
+    private final LongAdder taken = new LongAdder();
 
     /** With {@link #ended}, it counts the calls of the handler without publications, which never cease. */
     private final LongAdder begun = new LongAdder();
@@ -52,6 +56,7 @@ final class Deliveries implements MessageConsumers.Tap {
 
     @Override
     public Object deliver(Message<Object> message, Function<Message<Object>, Object> handler) {
+        taken.increment();
         if (!message.isSend()) {
             return handler.apply(message);
         }
@@ -75,6 +80,15 @@ final class Deliveries implements MessageConsumers.Tap {
         Request request = new Request(nowNanos);
         open.add(request);
         return new WatchedRequest<>(message, () -> open.remove(request));
+    }
+
+    /** Records how many messages wait for the handler now. */
+    void sample(long waiting) {
+        backlog.sample(taken.sum(), waiting, clock.getAsLong());
+    }
+
+    boolean isStalled() {
+        return backlog.isStalled();
     }
 
     /** {@return tells whether there is no work in progress, and has been none since the previous question} The first answer is no. */

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address the address to connect to; null for an event bus service, and if the key {@code service} holds none
  * @param registered whether it comes from the key {@code service}
- * @param busy whether its server is too busy for its check, which makes it a last resort like the offer of a paused member
+ * @param busy whether its server is too busy for its check or its consumer is stalled, which makes it a last resort like the
+ *     offer of a paused member
  */
 public record Listing(
         ServiceProvider provider,

@@ -46,7 +46,8 @@ public enum OfferState {
         } else if (owner.isPaused()) {
             return Optional.of(OfferStatus.of(listing, PAUSED));
         }
-        return Optional.of(listing.busy() ? new OfferStatus(listing, PAUSED, "its server is busy", false) : offer);
+        String busy = listing.isBus() ? "its consumer is paused or busy" : "its server is busy";
+        return Optional.of(listing.busy() ? new OfferStatus(listing, PAUSED, busy, false) : offer);
     }
 
     @Override

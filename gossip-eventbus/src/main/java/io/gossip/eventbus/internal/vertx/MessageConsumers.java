@@ -9,11 +9,12 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The steps of a consumer's graceful stop that Vert.x lacks. Its {@code unregister()} discards the messages that the consumer has
+ * What Vert.x lacks to watch a consumer, and to stop it gracefully. Its {@code unregister()} discards the messages that the consumer has
  * buffered, and those that the bus has assigned to it but not delivered yet.
  *
  * <p>If the fields are hidden, as on the module path, the methods see nothing, and leave the consumer to {@code unregister()}.
@@ -116,6 +117,23 @@ public final class MessageConsumers {
                             || field(pending.getType(), "draining").getBoolean(queue));
         } catch (ReflectiveOperationException | InaccessibleObjectException | IllegalArgumentException hidden) {
             return false;
+        }
+    }
+
+    /**
+     * {@return the number of messages that are known to wait for a consumer} A pause counts as one, because Vert.x keeps the first
+     * message of a paused consumer outside the queue. Call it on the consumer's context.
+     */
+    public static long waiting(MessageConsumer<?> consumer) {
+        try {
+            Field pending = field(consumer.getClass(), "pending");
+            Object inbound = pending.get(consumer);
+            boolean isPaused = field(pending.getType(), "demand").getLong(inbound) == 0;
+            Field messages = field(pending.getType(), "mqp");
+            Queue<?> queue = (Queue<?>) field(messages.getType(), "queue").get(messages.get(inbound));
+            return queue.size() + (isPaused ? 1L : 0L);
+        } catch (ReflectiveOperationException | InaccessibleObjectException | IllegalArgumentException hidden) {
+            return 0;
         }
     }
 
