@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Members whose process exits. A simulated process has no shutdown hooks, so these tests start the handover themselves. */
 @Tag("slow")
 class ExitHandoverTest {
+    private static final String WAITING_WRITES = "exits while writes to maps or sessions still wait";
+
     private static List<Member> start(Fleet fleet, int size) {
         fleet.start(size, 0);
         fleet.increment(fleet.data.get(0));
@@ -58,7 +60,7 @@ class ExitHandoverTest {
             Member last = members.get(4);
             assertThat(fleet.increment(last)).isEqualTo(2);
             assertThat(fleet.size(last, Fleet.SESSIONS)).isOne();
-            assertThat(fleet.simulation.timeline().toString()).doesNotContain("may be lost");
+            assertThat(fleet.simulation.timeline().toString()).doesNotContain("may be lost", WAITING_WRITES);
             drain(fleet, List.of(last), 1);
         });
     }
@@ -205,6 +207,9 @@ class ExitHandoverTest {
 
             assertThat(fleet.simulation.timeline().toString()).doesNotContain("may be lost");
             assertThat(writes).isNotEmpty().noneMatch(Future::succeeded);
+            assertThat(fleet.simulation.timeline().toString().contains(WAITING_WRITES))
+                    .as("the log reports the writes whose futures cannot")
+                    .isEqualTo(!leaves);
             partition.end();
             assertThat(fleet.size(heir, Fleet.SESSIONS)).isOne();
         });

@@ -183,6 +183,18 @@ class OfferHealthTest {
         });
     }
 
+    @Test
+    void theExceptionOfACheckForgesNoLineOfTheLog() {
+        OfferCluster.run(cluster -> {
+            OfferOptions options = new OfferOptions()
+                    .setCheck(() -> Future.failedFuture(new IllegalStateException("down\r\nSEVERE forged")));
+
+            cluster.offer(cluster.add(), "a", 80, options);
+
+            assertThat(cluster.log()).contains("IllegalStateException: down SEVERE forged");
+        });
+    }
+
     private Future<?> offer(Context context, String name, String host, int port, OfferOptions options) {
         return context.owner()
                 .createHttpServer()

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.lifecycle;
 
+import io.gossip.cluster.internal.maps.LocalReplicaMapAccess;
 import io.gossip.cluster.internal.maps.MapReplicationRuntime;
 import io.gossip.cluster.internal.maps.replication.GossipedReplicationPeerInfo;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.cluster.internal.status.ControlKeyWriter;
+import io.gossip.common.internal.keys.EventBusReservedKeys;
 import io.gossip.common.internal.lifecycle.Patience;
 import io.gossip.common.internal.status.GroupPort;
 import io.gossip.common.internal.status.Ports;
@@ -17,6 +19,7 @@ import io.gossip.transport.internal.node.NodeInternals;
 import io.gossip.transport.internal.node.NodeLocal;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +58,7 @@ public final class ExitHandover {
     private final Context context;
     private final GossipNode node;
     private final MapReplicationRuntime maps;
+    private final LocalReplicaMapAccess mapOperations;
     private final ControlKeyWriter keys;
     private final ClusterManagerStatusRecorder statusRecorder;
 
@@ -62,11 +66,13 @@ public final class ExitHandover {
             Context context,
             GossipNode node,
             MapReplicationRuntime maps,
+            LocalReplicaMapAccess mapOperations,
             ControlKeyWriter keys,
             ClusterManagerStatusRecorder statusRecorder) {
         this.context = context;
         this.node = node;
         this.maps = maps;
+        this.mapOperations = mapOperations;
         this.keys = keys;
         this.statusRecorder = statusRecorder;
     }
@@ -103,7 +109,25 @@ public final class ExitHandover {
     }
 
     private Future<Void> drain() {
-        return node.withState(this::announce).compose(known -> known).transform(known -> handOver());
+        return node.withState(this::announce)
+                .compose(known -> known)
+                .transform(known -> handOver())
+                .eventually(() -> node.withState(access -> {
+                    reportWaitingWrites();
+                    return true;
+                }));
+    }
+
+    /** The process ends before their futures can fail, unless a close has begun. */
+    private void reportWaitingWrites() {
+        int writes = mapOperations.waitingWrites();
+        if (writes > 0 && !NodeInternals.of(node).members().self().announces(EventBusReservedKeys.CLOSING)) {
+            ClusterManagerStatusRecorder.LOG.log(
+                    Level.WARNING,
+                    "This member exits while writes to maps or sessions still wait (" + writes
+                            + "). They are not confirmed, and the end of the process drops them. Wait for your writes"
+                            + " before you exit");
+        }
     }
 
     private Future<Set<NodeIdentity>> announce(ClusterAccess access) {

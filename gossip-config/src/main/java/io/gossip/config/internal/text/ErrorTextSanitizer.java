@@ -11,7 +11,10 @@ public final class ErrorTextSanitizer {
     /**
      * Line breaks could forge log lines. Escape sequences and text direction marks could change what a terminal shows.
      */
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\s\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
+    private static final String CONTROLS = "\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}";
+
+    private static final Pattern UNPRINTABLE = Pattern.compile("[" + CONTROLS + "]+");
+    private static final Pattern GAP = Pattern.compile("[\\s" + CONTROLS + "]+");
 
     private static final int MAX_LENGTH = 500;
     private static final int MAX_REPLY_LENGTH = 4_000;
@@ -50,6 +53,11 @@ public final class ErrorTextSanitizer {
     /** Returns the text as one printable line, truncated to about 500 characters. */
     public static String oneLine(String text) {
         String start = text.length() > MAX_LENGTH ? Utf8.start(text, MAX_LENGTH) + " ..." : text;
-        return UNPRINTABLE.matcher(start).replaceAll(" ").strip();
+        return GAP.matcher(start).replaceAll(" ").strip();
+    }
+
+    /** Returns the whole text, with a space for each run of line breaks and control characters. */
+    public static String printable(String text) {
+        return UNPRINTABLE.matcher(text).replaceAll(" ");
     }
 }

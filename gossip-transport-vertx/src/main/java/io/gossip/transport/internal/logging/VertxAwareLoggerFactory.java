@@ -20,6 +20,10 @@ public final class VertxAwareLoggerFactory {
 
     /** Returns the logger with the given name. */
     public static Logger named(String name) {
+        return new OneLineLogger(destination(name));
+    }
+
+    private static Logger destination(String name) {
         if (hasCustomFinder()) {
             return new FallbackLogger(System.getLogger(name), false);
         }
