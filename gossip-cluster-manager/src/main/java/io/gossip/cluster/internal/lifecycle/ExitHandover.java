@@ -125,8 +125,8 @@ public final class ExitHandover {
             ClusterManagerStatusRecorder.LOG.log(
                     Level.WARNING,
                     "This member exits while writes to maps or sessions still wait (" + writes
-                            + "). They are not confirmed, and the end of the process drops them. Wait for your writes"
-                            + " before you exit");
+                            + "). The end of the process drops those that are not confirmed by then. Wait for your"
+                            + " writes before you exit");
         }
     }
 

@@ -47,7 +47,10 @@ final class OneLineLogger implements Logger {
     public void log(
             Level level, @Nullable ResourceBundle bundle, @Nullable String message, @Nullable Throwable thrown) {
         if (isLoggable(level)) {
-            Throwable shown = thrown == null || isPrintable(thrown) ? thrown : copy(thrown, identitySet());
+            // A simulated cluster fails its test with a logged assertion, whose message often has several lines.
+            Throwable shown = thrown == null || thrown instanceof AssertionError || isPrintable(thrown)
+                    ? thrown
+                    : copy(thrown, identitySet());
             target.log(level, bundle, ErrorTextSanitizer.printable(String.valueOf(message)), shown);
         }
     }

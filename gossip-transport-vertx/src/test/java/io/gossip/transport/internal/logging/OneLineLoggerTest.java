@@ -69,6 +69,15 @@ class OneLineLoggerTest {
         assertThat(failures).containsExactly(failure);
     }
 
+    @Test
+    void aFailedAssertionKeepsItsType() {
+        AssertionError failure = new AssertionError("expected: 1\nbut was: 2");
+
+        failureLogger.log(Level.ERROR, "failed", failure);
+
+        assertThat(failures).containsExactly(failure);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"message", "cause", "suppressed"})
     void aStackTraceKeepsItsFactsAndForgesNoLine(String place) {
