@@ -32,6 +32,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
+import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -404,6 +405,29 @@ class BusOfferTest {
                         .offer("stock", consumer)
                         .map(offer -> consumer.handler(
                                 request -> context.owner().setTimer(2_000, done -> request.reply("ok"))));
+            });
+            cluster.sleep(1_500);
+            Future<?> request = member.call(vertx -> vertx.eventBus().request(address, "count"));
+
+            assertThat(cluster.millisUntil(member.call(vertx -> vertx.undeploy(id))))
+                    .isBetween(2_000L, 3_000L);
+            assertThat(request.succeeded()).isTrue();
+        });
+    }
+
+    /** A proxy hides the fields of a consumer, as the module system does. */
+    @Test
+    void aConsumerWhoseHandlerIsHiddenStopsAsSoonAsItHasReplied() {
+        OfferCluster.run(cluster -> {
+            Member member = cluster.add(Kind.MANAGER, node -> {});
+            String id = cluster.deploy(member, context -> {
+                MessageConsumer<Object> consumer = context.owner()
+                        .eventBus()
+                        .consumer(address, request -> context.owner().setTimer(2_000, done -> request.reply("ok")));
+                return registry(member).offer("stock", (MessageConsumer<?>) Proxy.newProxyInstance(
+                        MessageConsumer.class.getClassLoader(),
+                        new Class<?>[] {MessageConsumer.class},
+                        (self, method, arguments) -> method.invoke(consumer, arguments)));
             });
             cluster.sleep(1_500);
             Future<?> request = member.call(vertx -> vertx.eventBus().request(address, "count"));

@@ -7,8 +7,7 @@ import java.util.concurrent.TimeUnit;
  * Tells from samples whether a consumer is <i>stalled</i>: a message has waited in its queue for two seconds, or would have.
  *
  * <p>A healthy consumer may pause for each message, and so be paused at every sample. What counts is therefore whether it has taken the
- * messages that waited at an earlier sample. A stall lasts until nothing waits, so that a slow consumer does not change its state with
- * every message.
+ * messages that waited at an earlier sample. A stall lasts until it has taken such messages in time, or nothing waits.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -32,6 +31,7 @@ final class Backlog {
             isStalled = false;
             due = taken;
         } else if (taken >= due) {
+            isStalled = isStalled && nowNanos - sinceNanos >= LIMIT_NANOS;
             due = taken + waiting;
             sinceNanos = nowNanos;
         } else if (nowNanos - sinceNanos >= LIMIT_NANOS) {

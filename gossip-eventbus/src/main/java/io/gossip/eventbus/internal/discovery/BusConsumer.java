@@ -10,7 +10,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An offered consumer, with the context that has offered it. Thread-safe.
  *
- * @param deliveries null if Vert.x hides the handler. The consumer then always seems to have work, so that its stop cuts none off
+ * @param deliveries null if Vert.x hides the handler, so that only {@link Interceptors} can see its work
  */
 record BusConsumer(
         MessageConsumer<?> consumer,
@@ -74,17 +73,9 @@ record BusConsumer(
         };
     }
 
-    /** {@return whether the consumer was paused or had a lasting {@link Backlog} at its latest check} */
+    /** {@return whether the consumer is registered, and was paused or had a lasting {@link Backlog} at its latest check} */
     boolean isStalled() {
-        return deliveries != null && deliveries.isStalled();
-    }
-
-    BooleanSupplier idle() {
-        return deliveries == null ? () -> false : deliveries.idle();
-    }
-
-    BooleanSupplier answered() {
-        return deliveries == null ? () -> false : deliveries.answered();
+        return deliveries != null && deliveries.isStalled() && consumer.isRegistered();
     }
 
     /** Takes the consumer off the bus. It still handles the messages that it has got. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +53,7 @@ final class BusOffers {
     private final LastingContext loop;
     private final LongSupplier clock;
     private final Claims claims;
+    private final Interceptors interceptors;
 
     /** Each stays until its consumers are unregistered, which a blocked context can delay beyond the end of its claim. */
     private final Map<Claim, Binding> bindings = new LinkedHashMap<>();
@@ -60,6 +62,7 @@ final class BusOffers {
         this.loop = loop;
         this.clock = clock;
         this.claims = claims;
+        interceptors = new Interceptors(loop.context().owner().eventBus(), clock);
     }
 
     /** An address has one routing key, so it can follow the state of only one offer. */
@@ -79,14 +82,23 @@ final class BusOffers {
                 .consumers;
         consumers.removeIf(known -> known.equals(consumer) || !known.consumer().isRegistered());
         consumers.add(consumer);
+        watchHidden();
     }
 
     /** Forgets the consumers of a claim, without unregistering them. */
     void remove(Claim claim) {
         Binding binding = bindings.remove(claim);
         if (binding != null) {
+            watchHidden();
             route(binding);
         }
+    }
+
+    private void watchHidden() {
+        interceptors.watch(bindings.values().stream()
+                .filter(binding -> binding.consumers.stream().anyMatch(consumer -> consumer.deliveries() == null))
+                .map(Binding::address)
+                .collect(Collectors.toSet()));
     }
 
     /** Brings the routing key of a claim's address in line with the current claims. It does nothing for a server. */
@@ -148,7 +160,7 @@ final class BusOffers {
             return Future.succeededFuture();
         }
         long endNanos = endNanos();
-        BooleanSupplier isIdle = all(binding, BusConsumer::idle);
+        BooleanSupplier isIdle = all(binding, Deliveries::idle);
         return loop.poll(() -> hasSuccessor(binding) || isIdle.getAsBoolean(), POLL_MILLIS, IDLE_MILLIS)
                 .compose(idle -> {
                     binding.consumers.forEach(BusConsumer::detach);
@@ -157,8 +169,11 @@ final class BusOffers {
     }
 
     /** It asks every consumer each time, because an answer can refer to the previous question. */
-    private static BooleanSupplier all(Binding binding, Function<BusConsumer, BooleanSupplier> question) {
-        List<BooleanSupplier> answers = binding.consumers.stream().map(question).toList();
+    private BooleanSupplier all(Binding binding, Function<Deliveries, BooleanSupplier> question) {
+        List<BooleanSupplier> answers = binding.consumers.stream()
+                .map(consumer -> Objects.requireNonNullElse(consumer.deliveries(), interceptors.at(binding.address)))
+                .map(question)
+                .toList();
         return () -> answers.stream().map(BooleanSupplier::getAsBoolean).reduce(true, Boolean::logicalAnd);
     }
 
@@ -192,7 +207,7 @@ final class BusOffers {
                                 loop.call(() -> afterBacklog.apply(consumer).<Void>mapEmpty())))
                 .toList();
         Future<Void> answered = Future.join(ended)
-                .compose(done -> loop.poll(all(binding, BusConsumer::answered), POLL_MILLIS, millisUntil(endNanos)))
+                .compose(done -> loop.poll(all(binding, Deliveries::answered), POLL_MILLIS, millisUntil(endNanos)))
                 .andThen(done -> afterReplies.run());
         return loop.within(Math.max(0, millisUntil(endNanos)) + 2 * POLL_MILLIS, answered)
                 .otherwiseEmpty();

@@ -3,7 +3,7 @@ package io.gossip.eventbus.internal.discovery;
 
 import io.gossip.eventbus.internal.vertx.MessageConsumers;
 import io.vertx.core.eventbus.Message;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -24,15 +24,6 @@ final class Deliveries implements MessageConsumers.Tap {
     /** A handler need not reply, so a request that is older than the default timeout of the bus no longer counts. */
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** It is no record, because requests that arrive at the same time must differ. */
-    private static final class Request {
-        final long arrivalNanos;
-
-        Request(long arrivalNanos) {
-            this.arrivalNanos = arrivalNanos;
-        }
-    }
-
     private final LongSupplier clock;
     private final Backlog backlog = new Backlog();
 
@@ -44,8 +35,8 @@ final class Deliveries implements MessageConsumers.Tap {
 
     private final LongAdder ended = new LongAdder();
 
-    /** The requests without a reply. */
-    private final Set<Request> open = ConcurrentHashMap.newKeySet();
+    /** When the requests without a reply have arrived, by their reply address. */
+    private final Map<String, Long> open = new ConcurrentHashMap<>();
 
     private volatile long sweptAtNanos;
 
@@ -62,24 +53,28 @@ final class Deliveries implements MessageConsumers.Tap {
         }
         begun.increment();
         try {
-            return handler.apply(message.replyAddress() == null ? message : opened(message));
+            String replyAddress = message.replyAddress();
+            return handler.apply(replyAddress == null ? message : opened(message, replyAddress));
         } finally {
             ended.increment(); // a virtual thread may have suspended the handler meanwhile
         }
     }
 
-    private Message<Object> opened(Message<Object> message) {
+    private Message<Object> opened(Message<Object> message, String replyAddress) {
         long nowNanos = clock.getAsLong();
         if (nowNanos - sweptAtNanos > MAX_AGE_NANOS) {
             sweptAtNanos = nowNanos;
-            open.removeIf(old -> nowNanos - old.arrivalNanos > MAX_AGE_NANOS);
+            open.values().removeIf(arrivalNanos -> nowNanos - arrivalNanos > MAX_AGE_NANOS);
         }
         if (open.size() >= MAX_OPEN) {
             return message;
         }
-        Request request = new Request(nowNanos);
-        open.add(request);
-        return new WatchedRequest<>(message, () -> open.remove(request));
+        open.put(replyAddress, nowNanos);
+        return new WatchedRequest<>(message, () -> replied(replyAddress));
+    }
+
+    void replied(String replyAddress) {
+        open.remove(replyAddress);
     }
 
     /** Records how many messages wait for the handler now. */
@@ -109,8 +104,8 @@ final class Deliveries implements MessageConsumers.Tap {
     }
 
     private boolean hasAnswered(long untilNanos) {
-        return open.stream()
-                .mapToLong(request -> untilNanos - request.arrivalNanos)
+        return open.values().stream()
+                .mapToLong(arrivalNanos -> untilNanos - arrivalNanos)
                 .noneMatch(ageNanos -> ageNanos >= 0 && ageNanos <= MAX_AGE_NANOS);
     }
 }

@@ -125,15 +125,16 @@ public final class MessageConsumers {
      * message of a paused consumer outside the queue. Call it on the consumer's context.
      */
     public static long waiting(MessageConsumer<?> consumer) {
+        long paused = 0;
         try {
             Field pending = field(consumer.getClass(), "pending");
             Object inbound = pending.get(consumer);
-            boolean isPaused = field(pending.getType(), "demand").getLong(inbound) == 0;
+            paused = field(pending.getType(), "demand").getLong(inbound) == 0 ? 1 : 0;
             Field messages = field(pending.getType(), "mqp");
             Queue<?> queue = (Queue<?>) field(messages.getType(), "queue").get(messages.get(inbound));
-            return queue.size() + (isPaused ? 1L : 0L);
+            return paused + queue.size();
         } catch (ReflectiveOperationException | InaccessibleObjectException | IllegalArgumentException hidden) {
-            return 0;
+            return paused; // the queue is in a package of its own, which may be the only hidden one
         }
     }
 

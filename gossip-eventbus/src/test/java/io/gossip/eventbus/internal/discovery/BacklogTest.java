@@ -16,9 +16,10 @@ class BacklogTest {
         "paused for each message, 0/1 9/1 18/2 27/1, ....",
         "a long queue that moves fast, 0/90 100/90 200/90 300/90, ....",
         "a queue that moves slowly, 0/30 10/20 20/10 31/1 31/0, ..SS.",
+        "a queue that has become short but never empty, 0/30 10/20 20/10 31/2 40/2 50/2, ..SS..",
         "two short pauses, 0/1 0/1 0/0 0/1 0/1, ....."
     })
-    void aConsumerIsStalledFromALongWaitUntilNothingWaits(String name, String samples, String expected) {
+    void aConsumerIsStalledFromALongWaitUntilItKeepsUp(String name, String samples, String expected) {
         Backlog backlog = new Backlog();
         StringBuilder states = new StringBuilder();
         for (String sample : samples.split(" ", -1)) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.discovery;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
@@ -40,11 +41,12 @@ class BusConsumerTest {
         BusConsumer consumer = deploy(model, received::complete);
         Future<Message<Object>> reply = vertx.eventBus().request(ADDRESS, "job");
         Message<Object> request = received.future().await();
-        assertThat(consumer.answered().getAsBoolean()).isFalse();
+        Deliveries deliveries = requireNonNull(consumer.deliveries());
+        assertThat(deliveries.answered().getAsBoolean()).isFalse();
 
         request.reply(request.body());
 
-        assertThat(consumer.answered().getAsBoolean()).isTrue();
+        assertThat(deliveries.answered().getAsBoolean()).isTrue();
         assertThat(reply.await().body()).isEqualTo("job");
     }
 
@@ -59,6 +61,18 @@ class BusConsumerTest {
 
         consumer.consumer().resume();
         assertThat(staysStalled(consumer)).isFalse();
+    }
+
+    /** Its samples end, and it must not keep the other consumers of its member from getting messages. */
+    @Test
+    void anUnregisteredConsumerIsNotStalled() {
+        BusConsumer consumer = deploy(ThreadingModel.EVENT_LOOP, message -> {});
+        consumer.consumer().pause();
+        assertThat(staysStalled(consumer)).isTrue();
+
+        consumer.consumer().unregister().await();
+
+        assertThat(consumer.isStalled()).isFalse();
     }
 
     @Test
