@@ -112,14 +112,27 @@ class EndedGroupTest {
         Fleet.run(SEED, fleet -> {
             GossipLock held = loseTwoVoters(fleet, bystander);
 
-            order.chars().forEach(digit -> {
-                int index = digit - '0';
-                end(fleet.data.get(index), restart);
-                fleet.simulation.await(fleet.data.get(index).ended());
-                startAgain(fleet, index, restart);
-                fleet.simulation.await(fleet.data.get(index).ready());
-                fleet.simulation.sleep(ofSeconds(2));
-            });
+            restartInTurn(fleet, restart, order);
+
+            assertNewGroupWorks(fleet, held);
+        });
+    }
+
+    /** The fourth member may have become a voter. When it returns, no process is left that has seen the voters end. */
+    @Test
+    void theLateReturnOfAnotherCrashedMemberRepairsTheGroup() {
+        Fleet.run(SEED, fleet -> {
+            form(fleet, Bystander.NONE, 3);
+            fleet.start(1, 0);
+            fleet.simulation.sleep(ofSeconds(5));
+            GossipLock held = hold(fleet);
+            Stream.of(0, 1, 3).map(fleet.data::get).forEach(Member::kill);
+            startAgain(fleet, 0, Restart.KILL);
+            startAgain(fleet, 1, Restart.KILL);
+            fleet.simulation.sleep(ofSeconds(5));
+            restartInTurn(fleet, Restart.STOP, "201201");
+
+            startAgain(fleet, 3, Restart.KILL);
 
             assertNewGroupWorks(fleet, held);
         });
@@ -366,6 +379,17 @@ class EndedGroupTest {
     private static void startAgain(Fleet fleet, int index, Restart restart) {
         Host former = fleet.data.get(index).host();
         fleet.data.set(index, fleet.launch(restart == Restart.MOVE ? fleet.newHost("data") : former));
+    }
+
+    private static void restartInTurn(Fleet fleet, Restart restart, String order) {
+        order.chars().forEach(digit -> {
+            int index = digit - '0';
+            end(fleet.data.get(index), restart);
+            fleet.simulation.await(fleet.data.get(index).ended());
+            startAgain(fleet, index, restart);
+            fleet.simulation.await(fleet.data.get(index).ready());
+            fleet.simulation.sleep(ofSeconds(2));
+        });
     }
 
     private static void restartTogether(Fleet fleet, Restart restart) {

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A crash can hide a voter's last announcement, so the rosters may lack a change of voters. Any other silent member of the group
  * may then be a voter, unless the group has gone on without it. A graceful leave hides nothing, so if a majority has left, no later
- * configuration exists.
+ * configuration exists. The proof that voters were replaced can end before such a member returns, so rosters pass it on, together
+ * with the members that are in doubt.
  *
  * <p>A lost group has <i>ended</i> when nobody is known to have its log, from which an operator could restart it. The groups that it
  * has replaced have ended with it. A crashed member announces its group for longer than that evidence lasts, so the rosters of later
@@ -129,24 +130,50 @@ public final class GroupFates {
 
     /** {@return whether a group can never have a quorum again} */
     private boolean isLost(String group) {
+        return doubts(group).filter(List::isEmpty).isPresent();
+    }
+
+    /** {@return the members that may have become voters of a group whose majority has ended; empty unless that end is known} */
+    private Optional<List<String>> doubts(String group) {
         List<List<String>> configurations = configurations(group);
-        if (configurations.isEmpty()) {
-            return false;
-        }
         List<String> voters = voters(configurations);
-        if (peers.stream().anyMatch(peer -> peer.isDurable && (peer.group().equals(group) || peer.isIn(voters)))) {
-            return false;
+        if (configurations.isEmpty()
+                || peers.stream()
+                        .anyMatch(peer -> peer.isDurable && (peer.group().equals(group) || peer.isIn(voters)))) {
+            return Optional.empty();
         }
         List<Peer> others = members(group)
                 .filter(peer -> !peer.isLite && !peer.process.hasEnded() && !peer.isIn(voters) && !isAbsent(peer))
                 .toList();
         if (others.stream().anyMatch(peer -> peer.votes() && !peer.hasRoster(group))) {
-            return false; // it has a release without rosters, so the last ones are outdated
+            return Optional.empty(); // it has a release without rosters, so the last ones are outdated
         }
-        boolean mayHaveOtherVoters = others.stream().anyMatch(peer -> peer.process.isSilent());
-        return lastRosters(group).stream().anyMatch(VoterRoster::isLost)
-                || haveMajorities(configurations, peer -> peer.process == State.LEFT && peer.hasRoster(group))
-                || (haveMajorities(configurations, peer -> peer.process.hasEnded()) && !mayHaveOtherVoters);
+        List<VoterRoster> last = lastRosters(group);
+        if (last.stream().anyMatch(VoterRoster::isLost)
+                || haveMajorities(configurations, peer -> peer.process == State.LEFT && peer.hasRoster(group))) {
+            return Optional.of(List.of());
+        }
+        Stream<String> doubted =
+                others.stream().filter(peer -> peer.process.isSilent()).map(peer -> VoterRoster.digest(peer.name));
+        if (!haveMajorities(configurations, peer -> peer.process.hasEnded())) {
+            if (last.stream()
+                    .noneMatch(
+                            roster -> roster.reportsLoss() && roster.committed().containsAll(voters))) {
+                return Optional.empty();
+            }
+            doubted = Stream.concat(doubted, openDoubts(last));
+        }
+        return Optional.of(doubted.distinct().sorted().toList());
+    }
+
+    /** A member that this one has never heard of stays in doubt. */
+    private Stream<String> openDoubts(List<VoterRoster> last) {
+        return last.stream()
+                .flatMap(roster -> roster.doubted().stream())
+                .filter(digest ->
+                        last.stream().noneMatch(roster -> roster.absent().contains(digest)))
+                .filter(digest ->
+                        peers.stream().noneMatch(peer -> peer.process.hasEnded() && peer.isIn(List.of(digest))));
     }
 
     private List<List<String>> configurations(String group) {
@@ -232,19 +259,20 @@ public final class GroupFates {
     }
 
     /**
-     * {@return the roster that tells others of the loss of a group; empty if it is not lost} Nobody can become its voter any more, so
-     * all other members that are not live are absent.
+     * {@return the roster that tells others that a majority of a group's voters has ended; empty if that is not known} If no member is
+     * in doubt, the group is lost. Nobody can then become its voter, so all other members that are not live are absent.
      *
-     * @param group null for the latest group of whose lineage a member may be running
+     * @param group null for the latest lost group of whose lineage a member may be running
      */
     public Optional<VoterRoster> loss(@Nullable String group) {
         return rosters()
                 .map(VoterRoster::group)
                 .distinct()
-                .filter(name -> group == null ? hasRunningRelative(name) : group.equals(name))
-                .filter(this::isLost)
+                .filter(name -> group == null ? hasRunningRelative(name) && isLost(name) : group.equals(name))
                 .max(Comparator.comparingInt(RaftGroupNameFormat::restarts).thenComparing(Comparator.naturalOrder()))
-                .map(this::lostRoster);
+                .flatMap(name -> doubts(name)
+                        .filter(doubted -> doubted.size() <= VoterRoster.MAX_LISTED)
+                        .map(doubted -> lossRoster(name, doubted)));
     }
 
     private boolean hasRunningRelative(String group) {
@@ -253,18 +281,20 @@ public final class GroupFates {
                         !peer.process.hasEnded() && lineage(peer.group()).equals(lineage(group)));
     }
 
-    private VoterRoster lostRoster(String group) {
+    private VoterRoster lossRoster(String group, List<String> doubted) {
+        boolean isLost = doubted.isEmpty();
         List<VoterRoster> last = lastRosters(group);
         List<String> voters =
                 voters(configurations(group)).stream().distinct().sorted().toList();
         List<String> absent = Stream.concat(
                         last.stream().flatMap(roster -> roster.absent().stream()),
-                        notLive(peer -> peer.process.hasEnded() || !peer.isIn(voters)).stream())
+                        notLive(peer -> peer.process.hasEnded() || (isLost && !peer.isIn(voters))).stream())
                 .distinct()
                 .sorted()
                 .limit(VoterRoster.MAX_LISTED)
                 .toList();
-        return new VoterRoster(group, last.getFirst().index(), true, voters, voters, absent, endedBeside(group));
+        return new VoterRoster(
+                group, last.getFirst().index(), isLost, voters, voters, absent, endedBeside(group), doubted);
     }
 
     /**

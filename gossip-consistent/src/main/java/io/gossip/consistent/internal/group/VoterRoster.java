@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param latest the voters of the latest configuration in its log
  * @param absent the silent data members without which the group has gone on
  * @param ended the other groups that have ended, and that members which may be running still announce. They appear as digests too
+ * @param doubted if any are listed, a majority of the voters has ended, but these silent members may have become voters unnoticed
  */
 public record VoterRoster(
         String group,
@@ -25,17 +26,23 @@ public record VoterRoster(
         List<String> committed,
         List<String> latest,
         List<String> absent,
-        List<String> ended) {
+        List<String> ended,
+        List<String> doubted) {
     /** The length of each list. Further silent members are taken for possible voters. */
     public static final int MAX_LISTED = 64;
 
     private static final String DIGESTS = " ((?:[0-9a-z]{1,13},?){0," + MAX_LISTED + "}+)";
     private static final Pattern VALUE =
-            Pattern.compile("([0-9a-z-]{1,40}) ([0-9]{1,18}) (lost|open)" + DIGESTS.repeat(4));
+            Pattern.compile("([0-9a-z-]{1,40}) ([0-9]{1,18}) (lost|open)" + DIGESTS.repeat(5));
 
     /** {@return the fingerprint of a name, in base 36} */
     public static String digest(String name) {
         return Long.toUnsignedString(Fingerprints.of(name), Character.MAX_RADIX);
+    }
+
+    /** {@return whether its author has found that a majority of the voters has ended} */
+    public boolean reportsLoss() {
+        return isLost || !doubted.isEmpty();
     }
 
     /** {@return the value of the gossip key} */
@@ -48,7 +55,8 @@ public record VoterRoster(
                 String.join(",", committed),
                 String.join(",", latest),
                 String.join(",", absent),
-                String.join(",", ended));
+                String.join(",", ended),
+                String.join(",", doubted));
     }
 
     /** {@return the parsed value; empty if it is malformed} */
@@ -62,7 +70,8 @@ public record VoterRoster(
                         digests(parts.group(4)),
                         digests(parts.group(5)),
                         digests(parts.group(6)),
-                        digests(parts.group(7))));
+                        digests(parts.group(7)),
+                        digests(parts.group(8))));
     }
 
     private static List<String> digests(String list) {

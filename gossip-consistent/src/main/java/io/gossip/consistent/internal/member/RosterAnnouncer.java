@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A member announces the roster of its replica from the time at which it votes. Only a leader adds members to the absent ones,
  * because a follower may be the one that is cut off.
  *
- * <p>Every member that finds a group lost says so, whether it has voted or not. Others may lack the evidence: no member gets the keys
- * of its own predecessor, or sees that a voter was replaced by a process that has gone too.
+ * <p>Every member that finds that a majority of the voters has ended says so, whether it has voted or not. Others may lack the evidence:
+ * no member gets the keys of its own predecessor, or sees that a voter was replaced by a process that has gone too.
  */
 final class RosterAnnouncer {
     private final String self;
@@ -32,7 +32,7 @@ final class RosterAnnouncer {
         VoterRoster former = announced != null && announced.group().equals(replica.group()) ? announced : null;
         long index = replica.committed().membersIndex();
         // A learner replays old configurations.
-        if (former == null ? !replica.votes() : (former.isLost() || index < former.index())) {
+        if (former == null ? !replica.votes() : (former.reportsLoss() || index < former.index())) {
             return;
         }
         List<String> absent = former == null ? List.of() : former.absent();
@@ -47,7 +47,14 @@ final class RosterAnnouncer {
                     .toList();
         }
         announce(new VoterRoster(
-                replica.group(), index, false, digests(replica.voters()), digests(replica.electors()), absent, ended));
+                replica.group(),
+                index,
+                false,
+                digests(replica.voters()),
+                digests(replica.electors()),
+                absent,
+                ended,
+                List.of()));
     }
 
     /** Announces the loss of this member's group, or without one that of an earlier group. Must be called at each tick. */
@@ -55,10 +62,17 @@ final class RosterAnnouncer {
         VoterRoster former = announced;
         if (!hasLeader) {
             environment.fates().loss(group).ifPresent(this::announce);
-        } else if (former != null && former.isLost() && former.group().equals(group)) {
+        } else if (former != null && former.reportsLoss() && former.group().equals(group)) {
             // A starting member has concluded that from the first keys that arrived.
             announce(new VoterRoster(
-                    former.group(), former.index(), false, former.committed(), former.latest(), List.of(), List.of()));
+                    former.group(),
+                    former.index(),
+                    false,
+                    former.committed(),
+                    former.latest(),
+                    List.of(),
+                    List.of(),
+                    List.of()));
         }
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A member is written as its letter, its process, and further words. A word that begins with a digit is a roster: the index, the
- * committed voters, and optionally the latest voters and the absent members, separated by slashes.
+ * committed voters, and optionally the latest voters, the absent and the doubted members, separated by slashes.
  */
 class GroupFatesTest {
     private static final String GROUP = "0-first";
@@ -37,7 +37,8 @@ class GroupFatesTest {
                         digests(parts[1]),
                         digests(parts[Math.min(2, parts.length - 1)]),
                         digests(parts.length > 3 ? parts[3] : ""),
-                        words.contains("remembers") ? List.of(VoterRoster.digest(GROUP)) : List.of()))
+                        words.contains("remembers") ? List.of(VoterRoster.digest(GROUP)) : List.of(),
+                        digests(parts.length > 4 ? parts[4] : "")))
                 .findFirst()
                 .orElse(null);
         return new GroupFates.Peer(
@@ -91,6 +92,15 @@ class GroupFatesTest {
             false, a silent votes 2/abd; b silent votes; c left 1/abc lost
             false, a replaced; b replaced; c left 1/abc lost; d silent votes
             false, a left 1/abc; b left 1/abc; c left 1/abc; d silent votes
+            # another member has seen the voters end, beside members that may have become voters
+            true,  x live 1/abc/abc//d; d replaced
+            true,  x live 1/abc/abc//de; y left 1/abc/abc/d/e; e left
+            false, x live 1/abc/abc//d; d silent
+            false, x live 1/abc/abc//d
+            false, x live 1/abc/abc//de; d replaced
+            false, x live 1/abc/abc//d; d replaced; e silent
+            false, x live 1/abc/abc//d; d replaced; c live votes
+            false, x live 1/abc/abc//d; d replaced; c silent votes 1/abc/abce
             # directories
             false, a replaced 1/abc; b replaced; c replaced durable
             false, a left 1/abc; b left 1/abc; c left 1/abc; d replaced durable
@@ -131,6 +141,17 @@ class GroupFatesTest {
     }
 
     @Test
+    void theNewsOfAnEndedMajorityNamesTheMembersThatMayHaveBecomeVoters() {
+        VoterRoster news = fates("a replaced 1/abc; b replaced; c live votes; d silent")
+                .loss(GROUP)
+                .orElseThrow();
+
+        assertThat(news.isLost()).isFalse();
+        assertThat(news.doubted()).isEqualTo(digests("d"));
+        assertThat(news.absent()).doesNotContainAnyElementsOf(digests("d"));
+    }
+
+    @Test
     void aMemberWithoutAGroupReportsTheLastLossOfALineage() {
         assertThat(fates("a left 1/a; b left successor 1/b; c silent successor lite")
                         .loss(null))
@@ -150,15 +171,17 @@ class GroupFatesTest {
 
     @Test
     void aRosterIsReadAsItWasWritten() {
-        VoterRoster roster =
-                new VoterRoster(SUCCESSOR, 7, true, digests("ab"), digests("abc"), List.of(), digests("g"));
+        VoterRoster roster = new VoterRoster(
+                SUCCESSOR, 7, true, digests("ab"), digests("abc"), List.of(), digests("g"), digests("d"));
 
         assertThat(VoterRoster.read(roster.write())).contains(roster);
         assertThat(VoterRoster.digest("a")).isEqualTo(Long.toUnsignedString(0x02c0bdbf481420f8L, 36));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0-g 1 open a a a", "0-g x open a a a a", "0-g 1 gone a a a a", "0-g 1 open A a a a"})
+    @ValueSource(
+            strings = {"", "0-g 1 open a a a a", "0-g x open a a a a a", "0-g 1 gone a a a a a", "0-g 1 open A a a a a"
+            })
     void aMalformedRosterIsIgnored(String value) {
         assertThat(VoterRoster.read(value)).isEmpty();
     }
