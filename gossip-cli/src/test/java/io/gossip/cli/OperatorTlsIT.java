@@ -68,7 +68,7 @@ final class OperatorTlsIT {
                 "key.pem");
         assertFails(
                 CommandResult.of("members", "--timeout", "60s", "--url", url, "--tls-trust", "/no/such"),
-                "cannot read /no/such");
+                "cannot read the TLS certificates from /no/such");
     }
 
     private static void assertFails(CommandResult run, String... words) {

@@ -4,6 +4,7 @@ package io.gossip.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.testkit.FreePorts;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.GossipNode;
@@ -65,7 +66,7 @@ class SharedSecretIT {
         }
         send(sender, "for members");
         int connections = relay.connections();
-        Files.writeString(file, NEW);
+        CredentialFiles.write(file, NEW);
         for (GossipNode member : members) {
             Waiting.until(
                     () -> Waiting.result(

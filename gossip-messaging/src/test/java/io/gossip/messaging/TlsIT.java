@@ -3,6 +3,7 @@ package io.gossip.messaging;
 
 import static io.gossip.messaging.MessagingCluster.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.messaging.internal.connection.PeerCertificateVerifier;
@@ -12,11 +13,14 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class TlsIT {
@@ -100,6 +104,15 @@ class TlsIT {
         Waiting.result(waiting);
 
         assertThat(delivered).containsExactly("secret");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void doesNotStartWithAKeyThatEveryUserCanChange() throws IOException {
+        MessagingTls files = authority.issue("b", "b");
+        Files.setPosixFilePermissions(Path.of(files.keyPath()), PosixFilePermissions.fromString("rw-rw-rw-"));
+
+        assertThatThrownBy(() -> start("b", files)).hasMessageContaining("chmod 600 " + files.keyPath());
     }
 
     @Test

@@ -9,12 +9,12 @@ import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.wire.SecretProbe;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.driver.EngineConfigFactory;
 import io.gossip.transport.internal.security.ReplayProtectedDatagramEncryption;
 import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
@@ -54,7 +54,7 @@ class EncryptedClusterTest {
 
     private Path secrets(String name, String... secrets) {
         try {
-            return Files.writeString(directory.resolve(name), String.join("\n", secrets) + "\n");
+            return CredentialFiles.write(directory.resolve(name), String.join("\n", secrets) + "\n");
         } catch (IOException e) {
             throw new AssertionError(e);
         }

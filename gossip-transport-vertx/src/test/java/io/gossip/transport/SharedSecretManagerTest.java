@@ -4,6 +4,7 @@ package io.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.testkit.Waiting;
 import io.gossip.transport.internal.logging.RecordingLogger;
 import io.gossip.transport.internal.security.SharedSecret;
@@ -13,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,23 +62,23 @@ class SharedSecretManagerTest {
         write(file, "", "there is no secret in");
         write(file, ONE.substring(1), "looks truncated");
         write(file, "too short", "a secret must be 32 to 1024");
-        Files.delete(file);
-        untilLogged("no such file");
+        assertThat(keyring.rejected()).containsExactly("secret-file");
         assertThat(announced)
                 .filteredOn(line -> line.startsWith(ReservedKeys.SECRETS))
                 .containsExactly(ReservedKeys.SECRETS + "=" + one);
 
-        Path open = Files.writeString(directory.resolve("open"), TWO + "\n" + ONE);
+        Path open = Files.writeString(directory.resolve("open"), TWO + "\n" + ONE + "\n");
         if (OS.WINDOWS.isCurrentOs()) {
-            Files.move(open, file);
+            Files.move(open, file, StandardCopyOption.ATOMIC_MOVE);
         } else {
             Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-rw-rw-"));
-            Files.move(open, file);
+            Files.move(open, file, StandardCopyOption.ATOMIC_MOVE);
             untilLogged("any user can write");
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         }
         untilLogged("encryption is on: " + two + " encrypts, " + one + " also decrypts");
         write(file, ONE, "encryption is on: " + one + " encrypts");
+        assertThat(keyring.rejected()).isEmpty();
         write(file, TWO, "only the old ones are disconnected");
         Waiting.result(context.call(() -> {
             keyring.setPlaintextPolicy(PlainDatagrams.ACCEPT);
@@ -96,7 +98,7 @@ class SharedSecretManagerTest {
     }
 
     private void write(Path file, String text, String logged) throws Exception {
-        Files.writeString(file, text);
+        CredentialFiles.write(file, text);
         untilLogged(logged);
     }
 

@@ -2,6 +2,8 @@
 package io.gossip.web;
 
 import io.gossip.eventbus.GossipOptions;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
+import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.eventbus.internal.vertx.VertxMeterRegistry;
 import io.gossip.transport.Reconfiguration;
 import io.gossip.transport.internal.environment.Environment;
@@ -277,15 +279,19 @@ public class GossipWebVerticle extends VerticleBase {
         ProcessAccess files = access;
         SparePortAnnouncement spare = new SparePortAnnouncement(vertx, options);
         sparePort = spare;
-        webApi.onNode(() -> {
-            if (files != null) {
-                files.reportTo(options.getAddressPrefix());
-            }
-            spare.announce(actualPort);
-        });
         WebHttpServer listening =
                 new WebHttpServer(vertx, options, (request, status) -> webApi.count(request, Optional.empty(), status));
         listener = listening;
+        webApi.onNode(() -> {
+            VertxLocalMemberRegistry.node(vertx, new GossipAddresses(options.getAddressPrefix()))
+                    .ifPresent(node -> {
+                        listening.reportTo(node);
+                        if (files != null) {
+                            files.reportTo(node);
+                        }
+                    });
+            spare.announce(actualPort);
+        });
         Future<HttpServer> binding = listening.listen(webApi.router(listening.connections()));
         return binding.onFailure(failure -> webApi.close()).compose(bound -> {
             server = bound;
@@ -348,13 +354,14 @@ public class GossipWebVerticle extends VerticleBase {
 
     private void release() {
         if (listener != null) {
+            listener.stopWatching();
             listener.releasePort();
         }
     }
 
     /**
-     * Reloads the TLS certificate and key now, instead of at the next check, which happens every ten seconds. New
-     * connections use the new certificate; the listener and open connections are unaffected. May be called from any
+     * Reloads the TLS certificate and key now, instead of when their files have been renamed into place or have not
+     * changed for ten seconds. New connections use the new certificate; the listener and open connections are unaffected. May be called from any
      * thread.
      *
      * @return whether the certificate or key changed. The future fails, and nothing changes, if the files are unusable

@@ -8,11 +8,10 @@ import static io.gossip.transport.internal.option.HttpOptionTable.TLS_KEY;
 import static io.gossip.transport.internal.option.HttpOptionTable.WRITE_TOKEN_FILE;
 
 import io.gossip.common.internal.status.ReloadHealth;
-import io.gossip.eventbus.internal.inprocess.GossipAddresses;
-import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
+import io.gossip.transport.internal.security.CredentialFile;
 import io.gossip.transport.internal.security.TlsKeyPair;
 import io.gossip.web.internal.diagnosis.Finding;
 import io.gossip.web.internal.diagnosis.ServerNote;
@@ -21,6 +20,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -49,14 +49,14 @@ final class ProcessAccess {
     ProcessAccess(Vertx vertx, HttpSettings settings, GossipWebOptions options) {
         this.vertx = vertx;
         this.settings = settings;
-        own.add(settings.source(READ_TOKEN_FILE), settings.file(READ_TOKEN_FILE), TokenRole.READ)
-                .add(settings.source(WRITE_TOKEN_FILE), settings.file(WRITE_TOKEN_FILE), TokenRole.WRITE);
+        own.add(vertx, settings.source(READ_TOKEN_FILE), settings.file(READ_TOKEN_FILE), TokenRole.READ)
+                .add(vertx, settings.source(WRITE_TOKEN_FILE), settings.file(WRITE_TOKEN_FILE), TokenRole.WRITE);
         if (ClusteredVertxMarker.isIn(vertx)) {
             GossipNode manager = ClusteredVertxMarker.node(vertx, GossipNode.class)
                     .orElseThrow(
                             () -> new IllegalStateException(
                                     "the node of the cluster manager is not running: deploy the web verticle after Vert.x is clustered and before it closes"));
-            admin.addAdminFiles(manager.options(), TokenRole.READ, TokenRole.WRITE);
+            admin.addAdminFiles(vertx, manager.options(), TokenRole.READ, TokenRole.WRITE);
         }
         checkTls(options.getSecurity());
         warnIfRestricted(options);
@@ -92,7 +92,12 @@ final class ProcessAccess {
         String certificate = settings.file(TLS_CERTIFICATE);
         if (certificate != null && certificate.equals(security.getTlsCertificatePath())) {
             try {
-                TlsKeyPair.read(vertx, certificate, Objects.requireNonNull(security.getTlsKeyPath()));
+                TlsKeyPair.of(
+                        vertx,
+                        CredentialFile.read(Path.of(certificate), CredentialFile.Kind.CERTIFICATES),
+                        CredentialFile.read(
+                                Path.of(Objects.requireNonNull(security.getTlsKeyPath())), CredentialFile.Kind.TLS_KEY),
+                        null);
             } catch (IllegalStateException unusable) {
                 throw new IllegalArgumentException(
                         settings.source(TLS_CERTIFICATE) + " and " + settings.source(TLS_KEY) + ": "
@@ -157,12 +162,10 @@ final class ProcessAccess {
     }
 
     /** Makes a rejected token file a problem of the member, and a dropped setting one of its findings. */
-    void reportTo(String addressPrefix) {
-        VertxLocalMemberRegistry.node(vertx, new GossipAddresses(addressPrefix)).ifPresent(node -> {
-            ReloadHealth.attach(node, own);
-            ReloadHealth.attach(node, admin);
-            note.attach(node);
-        });
+    void reportTo(GossipNode node) {
+        ReloadHealth.attach(node, own);
+        ReloadHealth.attach(node, admin);
+        note.attach(node);
     }
 
     void close() {

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import io.gossip.common.internal.status.ReloadHealth;
 import io.gossip.eventbus.internal.lifecycle.ExclusiveTcpPortClaim;
+import io.gossip.transport.GossipNode;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -86,6 +88,20 @@ final class WebHttpServer {
     void releasePort() {
         if (claim != null) {
             claim.release();
+        }
+    }
+
+    /** Makes a rejected certificate a problem of the member. */
+    void reportTo(GossipNode node) {
+        if (tls != null) {
+            ReloadHealth.attach(node, tls);
+        }
+    }
+
+    /** Stops checking the TLS files. */
+    void stopWatching() {
+        if (tls != null) {
+            tls.stop();
         }
     }
 

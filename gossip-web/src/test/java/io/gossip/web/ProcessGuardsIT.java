@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.testkit.CapturedWarnings;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -76,7 +77,7 @@ class ProcessGuardsIT {
     static void makeCertificate() throws Exception {
         PemPair pair = PemPair.make(tls, "EC");
         Files.writeString(tls.resolve("cert"), pair.certificate());
-        Files.writeString(tls.resolve("key"), pair.key());
+        CredentialFiles.write(tls.resolve("key"), pair.key());
     }
 
     @BeforeEach
@@ -86,7 +87,8 @@ class ProcessGuardsIT {
         variables.put("GOSSIP_TLS_KEY", tls.resolve("key").toString());
         variables.put(
                 "GOSSIP_READ_TOKEN_FILE",
-                Files.writeString(directory.resolve("readers"), READER + "\n").toString());
+                CredentialFiles.write(directory.resolve("readers"), READER + "\n")
+                        .toString());
         variables.put("GOSSIP_HEALTH_NEEDS_TOKEN", "true");
         variables.put("GOSSIP_ALLOWED_HOST", "shop.example");
         GossipOptions member = new GossipOptions();
@@ -231,7 +233,7 @@ class ProcessGuardsIT {
         GossipWebVerticle web = result(deploy(Way.DEPLOYMENT_CONFIG, options()));
         assertGuarded(web, "before the revocation");
 
-        Files.writeString(directory.resolve("readers"), "# revoked\n");
+        CredentialFiles.write(directory.resolve("readers"), "# revoked\n");
 
         await("the token is revoked", () -> get(web, true, MEMBERS, READER).statusCode() == 401);
     }

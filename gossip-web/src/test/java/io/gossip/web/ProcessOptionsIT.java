@@ -10,6 +10,7 @@ import io.gossip.cluster.GossipClusterManager;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.testkit.CapturedWarnings;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.internal.environment.ProcessSettings;
@@ -26,7 +27,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -242,7 +242,7 @@ class ProcessOptionsIT {
     }
 
     private String write(String name, String... lines) throws IOException {
-        return Files.writeString(directory.resolve(name), String.join("\r\n", lines) + "\r\n")
+        return CredentialFiles.write(directory.resolve(name), String.join("\r\n", lines) + "\r\n")
                 .toString();
     }
 

@@ -193,7 +193,7 @@ class TlsTest {
                 .hasMessageContaining("the private key does not match the certificate");
         Files.delete(key());
         assertThatThrownBy(() -> WebFixture.await(web.verticle().reloadTls()))
-                .hasMessageContaining("cannot read the TLS key file");
+                .hasMessageContaining("cannot read the TLS key from");
 
         assertThat(status(clientThatTrusts(first))).isEqualTo(200);
     }
@@ -233,9 +233,8 @@ class TlsTest {
         }
 
         logger.setFilter(null);
-        assertThat(logged)
-                .containsExactly(
-                        "TLS reload failed, keeping the current certificate. Correct the files, which are checked again every 10 s: refused");
+        reload.stop();
+        assertThat(logged).singleElement().asString().contains("Cannot reload tls-cert or tls-key", ": refused");
     }
 
     private static HttpServer serverThatKeepsItsCertificate() {
@@ -257,7 +256,7 @@ class TlsTest {
         GossipWebVerticle verticle = new GossipWebVerticle(web.options);
 
         assertThatThrownBy(() -> WebFixture.await(web.vertx.deployVerticle(verticle)))
-                .hasMessageContaining("cannot read the TLS certificate file")
+                .hasMessageContaining("cannot read the TLS certificates from")
                 .hasMessageContaining(certificate().toString());
     }
 

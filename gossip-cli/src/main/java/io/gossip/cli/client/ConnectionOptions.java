@@ -2,14 +2,11 @@
 package io.gossip.cli.client;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.FailureMessageFormatter;
-import io.gossip.config.internal.file.BomAwareTextDecoder;
-import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
 import io.gossip.config.internal.text.QuoteStripper;
+import io.gossip.transport.internal.security.CredentialEntries;
+import io.gossip.transport.internal.security.CredentialFile;
 import io.gossip.web.internal.diagnosis.Commands;
-import io.gossip.web.internal.settings.TokenFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +24,6 @@ import picocli.CommandLine.Spec;
  */
 public final class ConnectionOptions {
     static final String DEFAULT_URL = "http://127.0.0.1:10000";
-
-    private static final int MAX_TOKEN_FILE_BYTES = 1 << 16;
 
     @Option(
             names = {"--url", "--http"},
@@ -164,23 +159,18 @@ public final class ConnectionOptions {
         return name == null ? null : Path.of(name);
     }
 
-    // The file may be a pipe, for example from a password manager. A token is short, so only the start is read.
     private static String firstLine(Path file, String source) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return BomAwareTextDecoder.decode(in.readNBytes(MAX_TOKEN_FILE_BYTES))
+        try {
+            return CredentialFile.readOnce(file, CredentialFile.Kind.TOKENS)
+                    .text()
                     .lines()
-                    .filter(TokenFile::isToken)
+                    .filter(CredentialEntries::isEntry)
                     .findFirst()
                     .map(String::strip)
                     .orElseThrow(() -> new CommandException(source + ": " + file
                             + " is empty or has only comments. Write the token on its first line"));
-        } catch (IOException unreadable) {
-            throw new CommandException(
-                    ErrorMessageSecretRedactor.ofFile(
-                            file,
-                            source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)
-                                    + ". Specify a readable file whose first line is the token"),
-                    unreadable);
+        } catch (IOException | IllegalArgumentException unusable) {
+            throw new CommandException(source + ": " + unusable.getMessage(), unusable);
         }
     }
 

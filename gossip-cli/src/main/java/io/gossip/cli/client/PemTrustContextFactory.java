@@ -2,15 +2,10 @@
 package io.gossip.cli.client;
 
 import io.gossip.cli.console.CommandException;
-import io.gossip.cli.console.FailureMessageFormatter;
-import io.gossip.config.internal.file.BomAwareTextDecoder;
-import java.io.BufferedInputStream;
+import io.gossip.transport.internal.security.CredentialFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -33,30 +28,21 @@ final class PemTrustContextFactory {
      * @throws CommandException if the file cannot be read or contains no certificate
      */
     static SSLContext in(Path file, String source) {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            Collection<? extends Certificate> certificates =
-                    CertificateFactory.getInstance("X.509").generateCertificates(withoutBom(in));
+        try {
+            String text = CredentialFile.readOnce(file, CredentialFile.Kind.CERTIFICATES)
+                    .text();
+            Collection<? extends Certificate> certificates = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
             if (certificates.isEmpty()) {
                 throw new CommandException(source + ": " + file + " contains no certificate. " + ADVICE);
             }
             return trusting(certificates);
         } catch (IOException unreadable) {
-            throw new CommandException(
-                    source + ": cannot read " + file + ": " + FailureMessageFormatter.reason(unreadable)
-                            + ". Check the path and the file's permissions",
-                    unreadable);
+            throw new CommandException(source + ": " + unreadable.getMessage(), unreadable);
         } catch (GeneralSecurityException malformed) {
             throw new CommandException(
                     source + ": " + file + " is not a PEM certificate file: " + malformed.getMessage() + ". " + ADVICE);
         }
-    }
-
-    /** Strips a byte order mark, after which the JDK would not recognize a certificate. */
-    private static InputStream withoutBom(InputStream in) throws IOException {
-        Charset charset = BomAwareTextDecoder.charset(in);
-        return charset.equals(StandardCharsets.UTF_8)
-                ? in
-                : new ByteArrayInputStream(new String(in.readAllBytes(), charset).getBytes(StandardCharsets.UTF_8));
     }
 
     private static SSLContext trusting(Collection<? extends Certificate> certificates)

@@ -96,14 +96,14 @@ public record ConfigSources(@Nullable Path file, SettingSources sources) {
                 .toList();
     }
 
-    /** {@return the files whose change triggers a reload: the configuration file and the token files} */
-    public List<Path> watchedFiles(LayeredConfiguration configuration) {
-        Stream<Path> tokenFiles = Stream.of(TokenRole.values())
+    /** {@return the token files that a configuration names} */
+    public static List<Path> tokenFiles(LayeredConfiguration configuration) {
+        return Stream.of(TokenRole.values())
                 .flatMap(role ->
                         configuration.setting(Settings.key(WebOptionsTranslator.tokenFileOption(role))).stream())
                 .flatMap(setting -> setting.values().stream())
-                .map(Path::of);
-        return Stream.concat(Stream.ofNullable(file), tokenFiles).toList();
+                .map(Path::of)
+                .toList();
     }
 
     private LayeredConfiguration layeredOver(ParsedConfigFile content) {

@@ -19,6 +19,7 @@ import io.gossip.web.GossipWebOptions;
 import io.gossip.web.TokenRole;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.gossip.web.internal.settings.TokenFile;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -54,21 +55,26 @@ public record ValidatedNodeConfig(
      * @throws CommandException if the only errors are files that cannot be read
      */
     public static ValidatedNodeConfig of(LayeredConfiguration configuration) {
-        ValidatedNodeConfig valid = ofReload(configuration);
+        return of(configuration, CredentialSources.ofFiles());
+    }
+
+    /** Like {@link #of(LayeredConfiguration)}, with other sources of the credentials. */
+    public static ValidatedNodeConfig of(LayeredConfiguration configuration, CredentialSources credentials) {
+        ValidatedNodeConfig valid = ofReload(configuration, credentials);
         List<String> errors = new ArrayList<>();
         for (TokenRole role : TokenRole.values()) {
             configuration
                     .setting(tokenFileKey(role))
                     .filter(file -> valid.tokens(role).isEmpty())
                     .ifPresent(file -> errors.add(
-                            file.error(TokenFile.noToken(Path.of(file.values().get(0))))));
+                            file.error(TokenFile.noToken(file.values().get(0)))));
         }
         throwIfAny(configuration, errors, List.of());
         return valid;
     }
 
     /** Like {@link #of}, but accepts a token file with only comments, which revokes its tokens. */
-    public static ValidatedNodeConfig ofReload(LayeredConfiguration configuration) {
+    public static ValidatedNodeConfig ofReload(LayeredConfiguration configuration, CredentialSources credentials) {
         List<String> errors = new ArrayList<>(configuration.sourceErrors());
         errors.addAll(configuration.valueErrors());
 
@@ -83,7 +89,7 @@ public record ValidatedNodeConfig(
                 .ifPresent(setting -> log.warnings().forEach(reason -> errors.add(setting.error(reason))));
 
         ValidationErrorCollector validation = new ValidationErrorCollector();
-        MemberLibraryOptions member = MemberLibraryOptions.of(valid, validation);
+        MemberLibraryOptions member = MemberLibraryOptions.of(valid, credentials, validation);
         OptionValueStore program = new OptionValueStore(ProgramOptionTable.OPTIONS);
         program.read(valid.toJson(ProgramOptionTable.OPTIONS));
         List<OfferEntry> offers = OfferEntry.parseAll(program.get(ProgramOptionTable.OFFERS), validation);
@@ -172,10 +178,10 @@ public record ValidatedNodeConfig(
      *
      * @return this configuration with the current tokens of each file that is usable
      */
-    public ValidatedNodeConfig withCurrentTokens() {
+    public ValidatedNodeConfig withCurrentTokens(CredentialSources credentials) {
         List<AccessToken> all = new ArrayList<>();
         for (TokenRole role : TokenRole.values()) {
-            readTokens(role).orElse(tokens(role)).forEach(token -> all.add(new AccessToken(token, role)));
+            currentTokens(role, credentials).forEach(token -> all.add(new AccessToken(token, role)));
         }
         GossipWebOptions web = new GossipWebOptions(member.web());
         web.getSecurity().setTokens(all);
@@ -183,21 +189,18 @@ public record ValidatedNodeConfig(
                 configuration, new MemberLibraryOptions(member.gossip(), web, member.dataDir()), offers, log);
     }
 
-    /** {@return the tokens that the file of a role has now; empty if it is unusable} */
-    private Optional<List<String>> readTokens(TokenRole role) {
+    /** {@return the tokens that the file of a role has now, or those in use if it is unusable} */
+    private List<String> currentTokens(TokenRole role, CredentialSources credentials) {
         String file = configuration
                 .toJson(HttpOptionTable.OPTIONS)
                 .getString(WebOptionsTranslator.tokenFileOption(role).name());
-        if (file == null) {
-            return Optional.of(List.of());
+        try {
+            return file == null
+                    ? List.of()
+                    : TokenFile.parse(credentials.tokenFiles().apply(Path.of(file)), tokens(role));
+        } catch (IOException | IllegalArgumentException alreadyReported) {
+            return tokens(role);
         }
-        ValidationErrorCollector errors = new ValidationErrorCollector();
-        List<String> found = WebOptionsTranslator.readTokens(Path.of(file), role, errors).stream()
-                .map(AccessToken::token)
-                .toList();
-        return errors.all().isEmpty() && TokenFile.damage(tokens(role), found).isEmpty()
-                ? Optional.of(found)
-                : Optional.empty();
     }
 
     private ConfigException damagedTokens(TokenRole role, String reason) {

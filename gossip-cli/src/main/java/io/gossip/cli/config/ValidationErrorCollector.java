@@ -14,23 +14,26 @@ import java.util.List;
 final class ValidationErrorCollector {
     private final List<InvalidOptionException> errors = new ArrayList<>();
 
-    /** Runs a check, and attributes its {@link IllegalArgumentException} to a flag. */
-    void check(String flag, Runnable check) {
+    /** A check that may read a file. */
+    interface Check {
+        void run() throws IOException;
+    }
+
+    /** Runs a check, and attributes its {@link IllegalArgumentException} or its unreadable file to a flag. */
+    void check(String flag, Check check) {
         try {
             check.run();
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException | IOException invalid) {
             errors.add(new InvalidOptionException(flag, String.valueOf(invalid.getMessage()), invalid));
+            for (Throwable further : invalid.getSuppressed()) {
+                add(flag, String.valueOf(further.getMessage()));
+            }
         }
     }
 
     /** Records an invalid value. */
     void add(String flag, String reason) {
         errors.add(new InvalidOptionException(flag, reason, null));
-    }
-
-    /** Records that the file that a flag names cannot be read. */
-    void addUnreadable(String flag, String reason, IOException cause) {
-        errors.add(new InvalidOptionException(flag, reason, cause));
     }
 
     /** {@return whether an error was recorded for a flag} */

@@ -2,6 +2,7 @@
 package io.gossip.cli.node;
 
 import io.gossip.cli.config.ConfigSources;
+import io.gossip.cli.config.CredentialSources;
 import io.gossip.cli.config.DeferredChangePolicy;
 import io.gossip.cli.config.TruncatedConfigFileDetector;
 import io.gossip.cli.config.ValidatedNodeConfig;
@@ -28,7 +29,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,23 +48,27 @@ final class ConfigReloadingMember {
     private final ConfigSources sources;
     private final long pollIntervalMillis;
     private final FileContentChangeDetector watch;
+    private final WatchedTokenFiles tokenFiles;
+    private final CredentialSources credentials;
     private final TruncatedConfigFileDetector truncationGuard = new TruncatedConfigFileDetector();
     private final OfferingMember member;
     private final AtomicBoolean polling = new AtomicBoolean();
-    private volatile List<Path> files = List.of();
+    private volatile List<String> lastFileWarnings = List.of();
     private volatile ValidatedNodeConfig running;
     private volatile @Nullable String lastLoggedError;
     private volatile List<String> lastNeedRestart = List.of();
     private Future<?> lastReload = Future.succeededFuture();
 
-    private ConfigReloadingMember(ConfigSources sources, long pollIntervalMillis) {
+    private ConfigReloadingMember(ConfigSources sources, long pollIntervalMillis, LongSupplier nanoTime) {
         this.sources = sources;
         this.pollIntervalMillis = pollIntervalMillis;
-        this.watch = new FileContentChangeDetector(sources.file() == null ? List.of() : List.of(sources.file()));
-        this.running = ValidatedNodeConfig.of(watched(sources.read()));
+        this.watch = new FileContentChangeDetector(sources.file());
+        this.tokenFiles = new WatchedTokenFiles(nanoTime);
+        this.credentials = new CredentialSources(tokenFiles::complete);
+        this.running = ValidatedNodeConfig.of(sources.read(), credentials);
         this.member = new OfferingMember(running.member().gossip(), running.offers());
         truncationGuard.accept(running.configuration().file());
-        watch.wereRead(files);
+        watch.wasRead();
     }
 
     /**
@@ -76,7 +83,12 @@ final class ConfigReloadingMember {
 
     /** Like {@link #of(ConfigSources)}, but with another interval for polling the files. */
     static ConfigReloadingMember of(ConfigSources sources, long pollIntervalMillis) {
-        return new ConfigReloadingMember(sources, pollIntervalMillis);
+        return of(sources, pollIntervalMillis, System::nanoTime);
+    }
+
+    /** Like {@link #of(ConfigSources, long)}, but with another clock for the time that a token file has not changed. */
+    static ConfigReloadingMember of(ConfigSources sources, long pollIntervalMillis, LongSupplier nanoTime) {
+        return new ConfigReloadingMember(sources, pollIntervalMillis, nanoTime);
     }
 
     /** Starts the member, and then polls its files. */
@@ -84,7 +96,8 @@ final class ConfigReloadingMember {
         running.log().apply();
         sources.warnings(System.getProperties()).forEach(LOG::warn);
         running.configuration().warnings().forEach(LOG::warn);
-        SystemdCredentials.warnings(System.getenv(), files).forEach(LOG::warn);
+        SystemdCredentials.warnings(System.getenv(), watchedFiles()).forEach(LOG::warn);
+        warnOfTokenFiles();
         if (sources.file() != null && running.configuration().file().settings().isEmpty()) {
             LOG.info("Configuration file {} contains no settings", sources.file());
         }
@@ -93,7 +106,7 @@ final class ConfigReloadingMember {
         SighupHandler.install(() -> {
             LOG.info("Received SIGHUP, reloading the configuration");
             started.future()
-                    .compose(server -> reload(vertx, server))
+                    .compose(server -> reload(vertx, server, true))
                     .onFailure(failure -> logRejection(lifecycle, failure));
         });
         Supplier<Future<JsonObject>> byHttp = () -> started.future().compose(server -> reloadByHttp(vertx, server));
@@ -111,10 +124,12 @@ final class ConfigReloadingMember {
     /**
      * Reloads the files and applies the live changes. Reloads run one at a time. The result is
      * {@code {"applied":[KEY…],"need_restart":[KEY…]}}. If the reload fails, nothing has changed.
+     *
+     * @param isRequested whether the operator has asked for it, so that the token files count as complete
      */
-    private synchronized Future<JsonObject> reload(Vertx vertx, GossipServer server) {
+    private synchronized Future<JsonObject> reload(Vertx vertx, GossipServer server, boolean isRequested) {
         Future<JsonObject> reload = lastReload
-                .transform(done -> vertx.executeBlocking(this::readChange))
+                .transform(done -> vertx.executeBlocking(() -> readChange(isRequested)))
                 .compose(change -> apply(change, server));
         lastReload = reload;
         return reload;
@@ -122,7 +137,7 @@ final class ConfigReloadingMember {
 
     private Future<JsonObject> reloadByHttp(Vertx vertx, GossipServer server) {
         // The HTTP handler reports and logs a failure, so the poller need not log it again.
-        return reload(vertx, server)
+        return reload(vertx, server, true)
                 .recover(failure -> Future.failedFuture(asConfigError(failure)))
                 .onFailure(failure -> lastLoggedError = brief(failure));
     }
@@ -140,7 +155,7 @@ final class ConfigReloadingMember {
     }
 
     private void startPolling(InProcessMemberRunner lifecycle, GossipServer server) {
-        if (files.isEmpty()) {
+        if (watchedFiles().isEmpty()) {
             return;
         }
         TimerHandleFactory.setPeriodic(lifecycle.vertx(), pollIntervalMillis, timer -> {
@@ -156,8 +171,8 @@ final class ConfigReloadingMember {
 
     private void poll(InProcessMemberRunner lifecycle, GossipServer server) {
         Vertx vertx = lifecycle.vertx();
-        vertx.executeBlocking(() -> watch.hasChanged(files))
-                .compose(changed -> changed ? reload(vertx, server) : Future.succeededFuture())
+        vertx.executeBlocking(this::hasChanged)
+                .compose(changed -> changed ? reload(vertx, server, false) : Future.succeededFuture())
                 .onFailure(failure -> logRejection(lifecycle, failure))
                 // The cause may be a file that is not watched, such as a certificate that has not arrived yet.
                 .onFailure(failure -> watch.retry())
@@ -166,10 +181,17 @@ final class ConfigReloadingMember {
                 .onComplete(done -> polling.set(false));
     }
 
+    private boolean hasChanged() {
+        if (tokenFiles.poll()) {
+            watch.retry();
+        }
+        return watch.hasChanged();
+    }
+
     /** An error in any file rejects every reload, but must not delay a revocation in a usable token file. */
     private synchronized Future<Void> reloadUsableTokens(Vertx vertx, GossipServer server) {
         Future<Void> reload = lastReload
-                .transform(done -> vertx.executeBlocking(() -> running.withCurrentTokens()))
+                .transform(done -> vertx.executeBlocking(() -> running.withCurrentTokens(credentials)))
                 .compose(next -> applyTokens(next, server));
         lastReload = reload;
         return reload;
@@ -190,17 +212,27 @@ final class ConfigReloadingMember {
                 .mapEmpty();
     }
 
-    private LayeredConfiguration watched(LayeredConfiguration configuration) {
-        // Do this before validating, so that the arrival of a missing token file triggers a reload.
-        files = sources.watchedFiles(configuration);
-        return configuration;
+    private List<Path> watchedFiles() {
+        return Stream.concat(
+                        Stream.ofNullable(sources.file()), ConfigSources.tokenFiles(running.configuration()).stream())
+                .toList();
     }
 
-    private Change readChange() {
+    /** Logs only the warnings that are new. */
+    private void warnOfTokenFiles() {
+        List<String> before = lastFileWarnings;
+        lastFileWarnings = tokenFiles.warnings();
+        lastFileWarnings.stream().filter(warning -> !before.contains(warning)).forEach(LOG::warn);
+    }
+
+    private Change readChange(boolean isRequested) {
+        if (isRequested && tokenFiles.readNow()) {
+            watch.retry(); // if this reload is rejected, the poller must still apply a revocation
+        }
         try {
             return change();
         } finally {
-            watch.wereRead(files);
+            watch.wasRead();
         }
     }
 
@@ -212,11 +244,15 @@ final class ConfigReloadingMember {
                 throw new ConfigException(List.of(sources.file() + ": " + reason));
             });
         }
-        ValidatedNodeConfig wanted = ValidatedNodeConfig.ofReload(watched(read));
+        ValidatedNodeConfig wanted = ValidatedNodeConfig.ofReload(read, credentials);
         Set<ConfigKey> deferred = DeferredChangePolicy.deferredKeys(before.configuration(), wanted.configuration());
         LayeredConfiguration applicable = wanted.configuration().keeping(before.configuration(), deferred);
-        ValidatedNodeConfig next = ValidatedNodeConfig.ofReload(applicable);
+        ValidatedNodeConfig next = ValidatedNodeConfig.ofReload(applicable, credentials);
         next.rejectDamagedTokens(before);
+        tokenFiles.retain(Stream.of(before, wanted)
+                .flatMap(config -> ConfigSources.tokenFiles(config.configuration()).stream())
+                .toList());
+        warnOfTokenFiles();
         return new Change(before, next, wanted);
     }
 

@@ -89,7 +89,7 @@ final class ValidatedNodeConfigTest {
         ConfigSources sources = sources(Map.of(), "--config", file.toString());
 
         assertThat(read(sources).member().web().getSecurity().getTokens()).hasSize(1);
-        assertThat(sources.watchedFiles(sources.read())).containsExactly(file, directory.resolve("readers"));
+        assertThat(ConfigSources.tokenFiles(sources.read())).containsExactly(directory.resolve("readers"));
     }
 
     @ParameterizedTest
@@ -98,9 +98,9 @@ final class ValidatedNodeConfigTest {
                 gossip-interval: 1 heure  | FILE:1: gossip-interval: expected a duration like 100ms
                 seed: [a:1, b]            | FILE:1: seed: must be HOST:PORT
                 service: toaster          | FILE:1: service: Unknown service type 'toaster', allowed: analytics
-                tls-cert: a               | FILE:1: tls-cert: cannot read DIR/a: no such file (and 1 more
+                tls-cert: a               | FILE:1: tls-cert: cannot read the TLS certificates from DIR/a: no such file
                 advertise-addr: 0.0.0.0:1 | FILE:1: advertise-addr: other members cannot reach the wildcard
-                read-token-file: no-such  | FILE:1: read-token-file: cannot read DIR/no-such: no such file
+                read-token-file: no-such  | FILE:1: read-token-file: cannot read the tokens from DIR/no-such: no such file
                 log: loud                 | FILE:1: log: 'loud' is not a log setting
                 node-id: ""               | FILE:1: node-id: must
                 fanout: 99999999999       | FILE:1: fanout: must be between 1 and 64, was 99999999999
@@ -109,7 +109,7 @@ final class ValidatedNodeConfigTest {
                 interval-ms: 0            | FILE:1: interval-ms: must be between 1 and 3600000, was 0
                 max-interval: 999999999999d | FILE:1: max-interval: the duration 999999999999d is too long
                 max-entry-bytes: 1MiB     | FILE:1: max-entry-bytes: must be between 1 and 60000 bytes, was 1048576
-                read-token-file: .        | FILE:1: read-token-file: cannot read DIR/.: it is a directory
+                read-token-file: .        | FILE:1: read-token-file: cannot read the tokens from DIR/.: it is a directory
                 shard: -1                 | FILE:1: shard: must be at least 0, was -1
                 node-id: ${HOSTNAME}      | FILE:1: node-id: the placeholder ${HOSTNAME} is not expanded
                 seed: ["$(POD):1"]        | FILE:1: seed: the placeholder $(POD) is not expanded
@@ -118,7 +118,7 @@ final class ValidatedNodeConfigTest {
                 data-dir: ""              | FILE:1: data-dir: expected the name of a directory, got nothing
                 seed: [""]                | FILE:1: seed: expected HOST:PORT
                 set: {"gossip:x": 1}      | FILE:1: set: key 'gossip:x' starts with 'gossip:', which is reserved for the library; use a key without this prefix
-                tls-key: .                | FILE:1: tls-key: cannot read DIR/.: it is a directory
+                tls-key: .                | FILE:1: tls-key: cannot read the TLS key from DIR/.: it is a directory
                 """)
     void namesTheLineOfAnInvalidValue(String text, String error) throws IOException {
         Files.writeString(file, text);
@@ -153,7 +153,7 @@ final class ValidatedNodeConfigTest {
                 GOSSIP_FANOUT          | 99          | GOSSIP_FANOUT in the environment: must be between 1 and 64
                 GOSSIP_SEED            | a:1,b       | GOSSIP_SEED in the environment: must be HOST:PORT
                 GOSSIP_PROTOCOL        | v7          | GOSSIP_PROTOCOL in the environment: expected v0, v1, auto or v2, got 'v7'
-                GOSSIP_READ_TOKEN_FILE | no-such     | GOSSIP_READ_TOKEN_FILE in the environment: cannot read no-such: no such
+                GOSSIP_READ_TOKEN_FILE | no-such     | GOSSIP_READ_TOKEN_FILE in the environment: cannot read the tokens from no-such: no such
                 GOSSIP_HEALTH_NEEDS_TOKEN | perhaps  | GOSSIP_HEALTH_NEEDS_TOKEN in the environment: expected true or false
                 """)
     void namesTheVariableOfAnInvalidValue(String variable, String value, String error) {

@@ -105,7 +105,7 @@ final class WebOptionsTranslatorTest {
                         settings("--read-token-file", directory.resolve("none").toString()))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("--read-token-file: cannot read ")
-                .hasMessageEndingWith(": no such file");
+                .hasMessageContaining(": no such file");
         assertThatThrownBy(() -> settings("--tls-cert", bad.toString())).hasMessageContaining("--tls-key");
         assertThatThrownBy(() -> settings("--cors-origin", "*")).hasMessageStartingWith("--cors-origin: ");
         assertThatThrownBy(() -> settings("--http-advertise-addr", "0.0.0.0:80"))

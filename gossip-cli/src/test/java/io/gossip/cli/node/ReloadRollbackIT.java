@@ -12,7 +12,9 @@ import io.gossip.cli.config.ValidatedNodeConfig;
 import io.gossip.common.internal.status.Health;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.transport.Reconfiguration;
+import io.gossip.web.AccessToken;
 import io.gossip.web.GossipServer;
 import io.gossip.web.GossipServerOptions;
 import io.gossip.web.GossipWebOptions;
@@ -30,9 +32,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -177,6 +181,60 @@ final class ReloadRollbackIT {
         LocalNode.await(
                 "the old token is revoked", () -> reload(member, OLD_TOKEN).statusCode() == 401);
         assertThat(reload(member, NEW_TOKEN).statusCode()).isEqualTo(422);
+    }
+
+    @Test
+    void aReloadOfTheConfigurationDoesNotTakeAHalfWrittenToken() throws IOException {
+        write("gossip.yaml", BASE);
+        AtomicLong nanos = new AtomicLong();
+        GossipServer member = LocalNode.await(
+                ConfigReloadingMember.of(sources(), 20, nanos::get).start(process));
+
+        Files.writeString(directory.resolve("tokens"), NEW_TOKEN.substring(0, 20));
+        write("gossip.yaml", BASE + "fanout: 5\n");
+        LocalNode.await(
+                "the configuration is applied",
+                () -> member.options().getGossip().getNode().getFanout() == 5);
+        assertThat(tokens(member)).containsExactly(OLD_TOKEN);
+
+        Files.writeString(directory.resolve("tokens"), NEW_TOKEN);
+        LocalNode.await("the complete token is applied", () -> {
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            return tokens(member).equals(List.of(NEW_TOKEN));
+        });
+    }
+
+    private static List<String> tokens(GossipServer member) {
+        return member.options().getWeb().getSecurity().getTokens().stream()
+                .map(AccessToken::token)
+                .toList();
+    }
+
+    @Test
+    void anUnusableSecretFileIsAProblemUntilItIsCorrected() throws IOException {
+        write("secrets", "1".repeat(32));
+        GossipServer member = start(BASE + "secret-file: secrets\n");
+
+        write("secrets", "<no value>");
+        LocalNode.await("it is reported", () -> problems(member).contains("A change of secret-file was rejected"));
+        write("secrets", "2".repeat(32));
+        LocalNode.await("the problem ends", () -> problems(member).isEmpty());
+    }
+
+    @Test
+    void anUnusableCertificateIsAProblemUntilItIsCorrected() throws Exception {
+        SelfSignedPem pair = SelfSignedPem.selfSigned(directory, "pair");
+        String certificate = Files.readString(pair.certificate());
+        GossipServer member = start(BASE + "tls-cert: %s\ntls-key: %s\n".formatted(pair.certificate(), pair.key()));
+
+        CredentialFiles.write(pair.certificate(), "<no value>");
+        LocalNode.await("it is reported", () -> problems(member).contains("A change of tls-cert or tls-key"));
+        CredentialFiles.write(pair.certificate(), certificate);
+        LocalNode.await("the problem ends", () -> problems(member).isEmpty());
+    }
+
+    private static String problems(GossipServer member) {
+        return Health.problems(member.node()).stream().map(Object::toString).collect(Collectors.joining());
     }
 
     @Test
@@ -326,8 +384,6 @@ final class ReloadRollbackIT {
     }
 
     private Path write(String name, String text) throws IOException {
-        Path next = Files.writeString(directory.resolve(name + ".next"), text);
-        return Files.move(
-                next, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        return CredentialFiles.write(directory.resolve(name), text);
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.core.event.ClusterEvent;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.state.VersionedValue;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.PlainDatagrams;
@@ -123,7 +124,7 @@ final class SecretRolloutIT {
                 ",",
                 Stream.of(secrets).map(secret -> SharedSecret.of(secret).name()).toList());
         for (int i = 0; i < MEMBERS; i++) {
-            Files.write(file(i), List.of(secrets));
+            CredentialFiles.write(file(i), String.join("\n", secrets));
             if (i == MEMBERS - 1 || (i == 0 && nextStep != null)) {
                 for (GossipNode member : members.subList(0, i + 1)) {
                     await(

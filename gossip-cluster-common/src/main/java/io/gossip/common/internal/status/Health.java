@@ -109,7 +109,7 @@ public final class Health {
                     "Another live member has the same node id and a greater generation."
                             + " Stop one of them, or give each its own node-id"));
         }
-        ReloadHealth.Sources.of(node).problem().ifPresent(problems::add);
+        ReloadHealth.problem(node).ifPresent(problems::add);
         Ports.group(node).ifPresent(group -> problems.addAll(group.problems()));
         StorageAdmin.of(node).ifPresent(storage -> problems.addAll(StorageProblems.of(storage.latest())));
         return problems;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
 
 /** The source of the problem with changed files that could not be applied. The code that reloads them attaches it to the node. */
 @FunctionalInterface
@@ -18,8 +19,12 @@ public interface ReloadHealth {
     List<String> rejected();
 
     /** {@return the current problem} It omits the error, which can quote a file, because health checks need no token. */
-    default Optional<Problem> problem() {
-        List<String> names = rejected();
+    static Optional<Problem> problem(GossipNode node) {
+        List<String> names = Stream.concat(
+                        NodeInternals.of(node).rejectedFiles().stream(),
+                        Sources.of(node).all.stream().flatMap(source -> source.rejected().stream()))
+                .distinct()
+                .toList();
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -35,7 +40,7 @@ public interface ReloadHealth {
     }
 
     /** The sources of one node, which can have several HTTP servers. */
-    final class Sources implements ReloadHealth {
+    final class Sources {
         private static final NodeLocal<Sources> OF_NODE = new NodeLocal<>(Sources::new);
 
         private final Set<ReloadHealth> all = new CopyOnWriteArraySet<>();
@@ -44,14 +49,6 @@ public interface ReloadHealth {
 
         static Sources of(GossipNode node) {
             return NodeInternals.of(node).local(OF_NODE);
-        }
-
-        @Override
-        public List<String> rejected() {
-            return all.stream()
-                    .flatMap(source -> source.rejected().stream())
-                    .distinct()
-                    .toList();
         }
     }
 }

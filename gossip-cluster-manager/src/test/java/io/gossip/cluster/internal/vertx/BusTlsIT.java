@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.core.internal.keys.ReservedKeys;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.InMemoryNetwork;
@@ -107,7 +108,7 @@ class BusTlsIT {
         assertRejectsPlaintext(one);
         assertRejectsPlaintext(two);
 
-        Files.writeString(directory.resolve("secrets"), NEW);
+        CredentialFiles.write(directory.resolve("secrets"), NEW);
         while (!one.hasOnly(NEW) || !two.hasOnly(NEW)) {
             one.request(two, 60_000).await();
         }

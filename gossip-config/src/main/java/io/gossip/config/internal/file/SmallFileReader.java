@@ -31,6 +31,11 @@ public final class SmallFileReader {
      */
     public static byte[] bytes(Path file) throws IOException {
         require(file);
+        return bytesOfPipe(file);
+    }
+
+    /** Like {@link #bytes}, for a caller that reads only once, and so can accept a pipe. */
+    public static byte[] bytesOfPipe(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
@@ -49,7 +54,12 @@ public final class SmallFileReader {
      * @throws IOException as for {@link #bytes(Path)}
      */
     public static String text(Path file) throws IOException {
-        InputStream in = new ByteArrayInputStream(bytes(file));
+        return text(bytes(file));
+    }
+
+    /** Decodes the content of a file, as {@link #text(Path)} does. */
+    public static String text(byte[] content) throws IOException {
+        InputStream in = new ByteArrayInputStream(content);
         CharsetDecoder decoder = BomAwareTextDecoder.charset(in).newDecoder();
         try {
             return decoder.decode(ByteBuffer.wrap(in.readAllBytes())).toString();
@@ -67,13 +77,7 @@ public final class SmallFileReader {
         }
     }
 
-    /**
-     * Checks that a path is a regular file, without opening it.
-     *
-     * @param file the file; symbolic links are followed
-     * @throws IOException if it is not; the caller has to add the file name
-     */
-    public static void require(Path file) throws IOException {
+    private static void require(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (attributes.isDirectory()) {
             throw new IOException("it is a directory, not a file; specify the file itself");

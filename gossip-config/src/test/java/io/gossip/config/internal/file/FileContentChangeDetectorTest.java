@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -31,26 +30,26 @@ final class FileContentChangeDetectorTest {
 
     @Test
     void reportsAnEditOnceAfterItHasSettled() throws IOException {
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
+        assertThat(detector.hasChanged()).isFalse();
 
         write(file, "half");
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged()).isFalse();
         write(file, "whole");
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
-        assertThat(detector.hasChanged(List.of(file))).isTrue();
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged()).isFalse();
+        assertThat(detector.hasChanged()).isTrue();
+        assertThat(detector.hasChanged()).isFalse();
     }
 
     @Test
     void reportsAnEditAgainAfterRetry() throws IOException {
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
         write(file, "b");
         assertChangedOnce(detector);
 
         detector.retry();
-        assertThat(detector.hasChanged(List.of(file))).isTrue();
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged()).isTrue();
+        assertThat(detector.hasChanged()).isFalse();
         detector.retry();
         write(file, "half");
         assertChangedOnce(detector);
@@ -58,7 +57,7 @@ final class FileContentChangeDetectorTest {
 
     @Test
     void detectsAnAtomicReplacement() throws IOException {
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
         Path next = directory.resolve("next");
         write(next, "b");
         Files.setLastModifiedTime(next, Files.getLastModifiedTime(file));
@@ -81,7 +80,7 @@ final class FileContentChangeDetectorTest {
         Path data = Files.createSymbolicLink(directory.resolve("..data"), first);
         Files.delete(file);
         Files.createSymbolicLink(file, data.resolve("gossip.yaml"));
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
 
         Path swapped = Files.createSymbolicLink(directory.resolve("..data_tmp"), second);
         Files.move(swapped, data, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -91,18 +90,18 @@ final class FileContentChangeDetectorTest {
 
     @Test
     void ignoresARewriteWithTheSameContent() throws IOException {
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
         write(file, "a");
 
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged()).isFalse();
+        assertThat(detector.hasChanged()).isFalse();
     }
 
     @Test
     void seesAnEditOfTheSameLengthWithinOneTickOfTheClock() throws IOException {
         FileTime now = FileTime.from(Instant.now());
         Files.setLastModifiedTime(file, now);
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
         Files.writeString(file, "b");
         Files.setLastModifiedTime(file, now);
 
@@ -111,7 +110,7 @@ final class FileContentChangeDetectorTest {
 
     @Test
     void detectsDeletionAndRecreation() throws IOException {
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
         Files.delete(file);
         assertChangedOnce(detector);
         write(file, "a");
@@ -119,23 +118,9 @@ final class FileContentChangeDetectorTest {
     }
 
     @Test
-    void doesNotReportANewlyWatchedFile() throws IOException {
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
-        Path tokens = directory.resolve("tokens");
-        write(tokens, "1");
-        List<Path> both = List.of(file, tokens);
-        assertThat(detector.hasChanged(both)).isFalse();
-        assertThat(detector.hasChanged(both)).isFalse();
-
-        write(tokens, "2");
-        assertThat(detector.hasChanged(both)).isFalse();
-        assertThat(detector.hasChanged(both)).isTrue();
-    }
-
-    @Test
     void seesAnEditThatKeepsAnOldTimeAndTheSize() throws IOException {
         FileTime time = Files.getLastModifiedTime(file);
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
         Files.writeString(file, "b");
         Files.setLastModifiedTime(file, time);
 
@@ -144,29 +129,31 @@ final class FileContentChangeDetectorTest {
 
     @Test
     void seesAnEditUndoneAfterItWasReadBetweenTwoPolls() throws IOException {
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of(file));
+        FileContentChangeDetector detector = new FileContentChangeDetector(file);
         write(file, "b");
-        detector.wereRead(List.of(file));
+        detector.wasRead();
         write(file, "a");
 
-        assertThat(detector.hasChanged(List.of(file))).isTrue();
-        detector.wereRead(List.of(file));
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged()).isTrue();
+        detector.wasRead();
+        assertThat(detector.hasChanged()).isFalse();
     }
 
     @Test
-    void seesAnEditBetweenTheFirstReadAndTheFirstPoll() throws IOException {
-        FileContentChangeDetector detector = new FileContentChangeDetector(List.of());
-        detector.wereRead(List.of(file));
-        write(file, "b");
+    void withoutAFileReportsOnlyARetry() {
+        FileContentChangeDetector detector = new FileContentChangeDetector(null);
+        assertThat(detector.hasChanged()).isFalse();
 
-        assertChangedOnce(detector);
+        detector.retry();
+
+        assertThat(detector.hasChanged()).isTrue();
+        assertThat(detector.hasChanged()).isFalse();
     }
 
     private void assertChangedOnce(FileContentChangeDetector detector) {
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
-        assertThat(detector.hasChanged(List.of(file))).isTrue();
-        assertThat(detector.hasChanged(List.of(file))).isFalse();
+        assertThat(detector.hasChanged()).isFalse();
+        assertThat(detector.hasChanged()).isTrue();
+        assertThat(detector.hasChanged()).isFalse();
     }
 
     /** Gives each write its own modification time, however coarse the file system's clock is. */

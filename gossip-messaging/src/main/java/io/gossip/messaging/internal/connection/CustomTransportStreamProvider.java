@@ -21,10 +21,9 @@ public final class CustomTransportStreamProvider implements ByteStreamProvider {
     private final GossipAddress member;
     private StreamTransport.@Nullable Listener listener;
 
-    /** Creates the provider. Throws {@link IllegalArgumentException} if TLS keys are given, which it cannot use. */
-    public CustomTransportStreamProvider(
-            Vertx vertx, @Nullable Keys keys, StreamTransport transport, GossipAddress member) {
-        if (keys != null) {
+    /** Creates the provider. Throws {@link IllegalArgumentException} if TLS is asked for, which it cannot provide. */
+    public CustomTransportStreamProvider(Vertx vertx, boolean hasTls, StreamTransport transport, GossipAddress member) {
+        if (hasTls) {
             throw new IllegalArgumentException(NO_TLS);
         }
         this.vertx = vertx;

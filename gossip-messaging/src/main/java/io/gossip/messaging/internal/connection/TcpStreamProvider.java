@@ -14,6 +14,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Provides streams over TCP, optionally with TLS. */
@@ -21,29 +22,36 @@ public final class TcpStreamProvider implements ByteStreamProvider {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private final Vertx vertx;
-    private final NetServer server;
-    private final NetClient client;
     private final ConnectionSecurity security;
+    private final RejectedConnectionLog rejections;
+    private @Nullable Sockets sockets; // with TLS, null until the keys are loaded
 
-    /** Uses mutual TLS with the given keys. Without keys, secures streams like the member's other connections. */
+    private record Sockets(NetServer server, NetClient client) {}
+
+    /** With TLS, uses the keys of {@link #reloadTls}. Without, secures streams like the member's other connections. */
     public TcpStreamProvider(
-            Vertx vertx, @Nullable Keys keys, ConnectionSecurity memberSecurity, RejectedConnectionLog rejections) {
+            Vertx vertx, boolean hasTls, ConnectionSecurity memberSecurity, RejectedConnectionLog rejections) {
         this.vertx = vertx;
-        security = keys == null ? memberSecurity : ConnectionSecurity.NONE;
+        this.rejections = rejections;
+        security = hasTls ? ConnectionSecurity.NONE : memberSecurity;
+        sockets = hasTls ? null : create(null);
+    }
+
+    private Sockets create(@Nullable Keys keys) {
         NetServerOptions options = serverOptions(keys);
-        if (keys != null) { // otherwise memberSecurity logs its own rejections
+        if (keys != null) { // otherwise the member's security logs its own rejections
             options.setSslEngineOptions(new FailureReportingSslEngineOptions((address, cause) -> rejections.warn(
                     RejectedConnectionLog.Kind.TLS_HANDSHAKE,
                     address,
                     cause + "; check that both members set the option tls, and that each has a valid certificate"
                             + " from an authority in the other's trustPath")));
         }
-        server = vertx.createNetServer(options);
-        client = vertx.createNetClient(clientOptions(keys));
+        return new Sockets(vertx.createNetServer(options), vertx.createNetClient(clientOptions(keys)));
     }
 
     @Override
     public Future<Integer> listen(HostPort address, Handler<ByteStream> handler) {
+        NetServer server = Objects.requireNonNull(sockets).server();
         server.connectHandler(socket -> handler.handle(new TcpStream(security.incoming(socket))));
         return UnsharedAddress.of(vertx, address.host(), address.port())
                 .compose(server::listen)
@@ -52,27 +60,38 @@ public final class TcpStreamProvider implements ByteStreamProvider {
 
     @Override
     public Future<ByteStream> connect(HostPort address) {
-        return client.connect(address.port(), address.host())
+        return Objects.requireNonNull(sockets)
+                .client()
+                .connect(address.port(), address.host())
                 .compose(socket -> security.outgoing(socket))
                 .map(TcpStream::new);
     }
 
     @Override
     public Future<?> reloadTls(Keys keys) {
-        return server.updateSSLOptions(serverOptions(keys).getSslOptions(), true)
-                .compose(renewed -> client.updateSSLOptions(clientOptions(keys).getSslOptions(), true));
+        Sockets open = sockets;
+        if (open == null) {
+            sockets = create(keys);
+            return Future.succeededFuture();
+        }
+        return open.server()
+                .updateSSLOptions(serverOptions(keys).getSslOptions(), true)
+                .compose(renewed ->
+                        open.client().updateSSLOptions(clientOptions(keys).getSslOptions(), true));
     }
 
     @Override
     public Future<?> close() {
-        return Future.join(server.close(), client.close());
+        return sockets == null
+                ? Future.succeededFuture()
+                : Future.join(sockets.server().close(), sockets.client().close());
     }
 
     private static NetServerOptions serverOptions(@Nullable Keys keys) {
         NetServerOptions options = new NetServerOptions().setTcpNoDelay(true);
         if (keys != null) {
             options.setSsl(true).setClientAuth(ClientAuth.REQUIRED);
-            options.setKeyCertOptions(keys.own()).setTrustOptions(keys.trusted());
+            options.setKeyCertOptions(keys.own().keyCert()).setTrustOptions(keys.trusted());
         }
         return options;
     }
@@ -82,7 +101,7 @@ public final class TcpStreamProvider implements ByteStreamProvider {
         if (keys != null) {
             // Peers are identified by node id, not by host name. The certificate is checked for it after the hello.
             options.setSsl(true).setHostnameVerificationAlgorithm("");
-            options.setKeyCertOptions(keys.own()).setTrustOptions(keys.trusted());
+            options.setKeyCertOptions(keys.own().keyCert()).setTrustOptions(keys.trusted());
         }
         return options;
     }

@@ -41,6 +41,7 @@ import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.persistence.RejoinPeerTracker;
 import io.gossip.transport.internal.persistence.StartupKeyMergePlan;
 import io.gossip.transport.internal.security.ConnectionSecurity;
+import io.gossip.transport.internal.security.CredentialReloader;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.security.SharedSecretManager;
 import io.gossip.transport.internal.socket.DualStackTransport;
@@ -205,7 +206,7 @@ public final class NodeStarter {
                                 secretFile,
                                 transport,
                                 logger,
-                                SharedSecretManager.POLL_MILLIS)
+                                CredentialReloader.POLL_MILLIS)
                         .compose(opened -> {
                             keyring = opened;
                             opened.transport().setNeighbours(addresses::isNeighbour);

@@ -34,10 +34,14 @@ public record IdentityKeyFile(KeyPair key, Optional<String> warning) {
      *     file and never quotes its content
      */
     public static IdentityKeyFile read(Path file) throws IOException {
-        PermissionCheckedFile content = PermissionCheckedFile.read(file, "the identity key");
+        return of(CredentialFile.read(file, CredentialFile.Kind.IDENTITY_KEY));
+    }
+
+    /** Parses a file, and throws as {@link #read} does. */
+    public static IdentityKeyFile of(CredentialFile content) throws IOException {
         return new IdentityKeyFile(
                 Ed25519KeyPairFactory.fromPrivateBytes(
-                        privateBytes(file, content.text().strip())),
+                        privateBytes(content.path(), content.text().strip())),
                 content.warning());
     }
 

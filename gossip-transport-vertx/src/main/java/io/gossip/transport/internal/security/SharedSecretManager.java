@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.file.FileContentChangeDetector;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.internal.keys.ReservedKeys;
@@ -26,21 +25,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the secrets of a running node. It applies them to datagram encryption and to TLS, rotates them when the
- * {@link SecretFileWatcher} finds a changed file, and announces their names to the other members. Confined to the node's
+ * secret file changes, and announces their names to the other members. Confined to the node's
  * context, except where noted.
  */
 public final class SharedSecretManager {
-    /** The time between two polls of the secret file. */
-    public static final long POLL_MILLIS = 1_000;
-
-    private final Path file;
-    private final SecretFileWatcher watcher;
+    private final NodeEventLoopContext context;
+    private final CredentialReloader<SecretFile> reloader;
+    private final long pollMillis;
     private final ReplayProtectedDatagramEncryption encryption;
     private final EncryptedTransport transport;
     private final MutualTlsConnectionSecurity tls;
     private final Logger logger;
     private SecretFile content;
     private PlainDatagrams plain;
+    private boolean isStopped;
     private BiConsumer<String, String> keyWriter = (key, value) -> {};
     private Supplier<Future<List<MemberSnapshot>>> members = () -> Future.succeededFuture(List.of());
 
@@ -48,22 +46,21 @@ public final class SharedSecretManager {
             NodeEventLoopContext context,
             String clusterId,
             PlainDatagrams plain,
-            Path file,
+            CredentialReloader<SecretFile> reloader,
             Transport delegate,
-            FileContentChangeDetector changeDetector,
-            SecretFile content,
             Logger logger,
             long pollMillis) {
         Environment environment = Environment.of(context.vertx());
-        this.file = file;
-        this.content = content;
+        this.context = context;
+        this.reloader = reloader;
+        this.pollMillis = pollMillis;
+        this.content = reloader.current();
         this.plain = plain;
         this.encryption = new ReplayProtectedDatagramEncryption(clusterId, content.secrets(), new SecureRandom());
         this.transport = new EncryptedTransport(delegate, encryption, plain, environment::nanoTime, logger);
         this.tls = new MutualTlsConnectionSecurity(
                 new SecretDerivedTlsCredentials(clusterId, content.secrets()), environment, logger);
         this.logger = logger;
-        this.watcher = new SecretFileWatcher(context, this, file, changeDetector, logger, pollMillis);
         applyPlaintextPolicy();
     }
 
@@ -77,14 +74,17 @@ public final class SharedSecretManager {
             Logger logger,
             long pollMillis) {
         return Workers.IO.call(context.vertxContext(), () -> {
-            Path file = Path.of(fileName);
-            FileContentChangeDetector changeDetector =
-                    new FileContentChangeDetector(List.of(file)); // before the read, so that no change is missed
-            SecretFile content = SecretFile.read(file);
-            content.warning().ifPresent(text -> logger.log(Level.WARNING, text));
+            WatchedFile file = new WatchedFile(
+                    Path.of(fileName), CredentialFile.Kind.SECRETS, Environment.of(context.vertx())::nanoTime);
+            CredentialReloader<SecretFile> reloader = new CredentialReloader<>(
+                    "secret-file",
+                    List.of(file),
+                    (files, previous) -> SecretFile.of(files.getFirst(), previous),
+                    Workers.IO,
+                    logger);
+            reloader.current().warning().ifPresent(text -> logger.log(Level.WARNING, text));
             ReplayProtectedDatagramEncryption.warmUp();
-            return new SharedSecretManager(
-                    context, clusterId, plain, file, delegate, changeDetector, content, logger, pollMillis);
+            return new SharedSecretManager(context, clusterId, plain, reloader, delegate, logger, pollMillis);
         });
     }
 
@@ -106,12 +106,18 @@ public final class SharedSecretManager {
     public void start(BiConsumer<String, String> keyWriter) {
         this.keyWriter = keyWriter;
         announce();
-        watcher.start();
+        reloader.watch(context.vertxContext(), context, pollMillis, this::rotate);
     }
 
     public void stop() {
-        watcher.stop();
+        isStopped = true;
+        reloader.stop();
         tls.release();
+    }
+
+    /** {@return the setting of the secret file if its latest change was rejected} May be called on any thread. */
+    public List<String> rejected() {
+        return reloader.rejected();
     }
 
     public void setPlaintextPolicy(PlainDatagrams value) {
@@ -127,27 +133,29 @@ public final class SharedSecretManager {
         tls.setPlaintextPolicy(plain != PlainDatagrams.REFUSE, plain == PlainDatagrams.SEND);
     }
 
-    SecretFile secretFile() {
-        return content;
-    }
-
-    /** Derives the TLS credentials for other secrets. This takes milliseconds, so it is called on a worker thread. */
-    SecretDerivedTlsCredentials credentialsFor(List<SharedSecret> secrets) {
-        return tls.credentials().with(secrets);
+    /** Derives the TLS credentials of new secrets on a worker thread, because that takes milliseconds. */
+    private Future<?> rotate(SecretFile changed) {
+        if (changed.secrets().equals(content.secrets())) {
+            return Future.succeededFuture();
+        }
+        return Workers.IO
+                .call(context.vertxContext(), () -> tls.credentials().with(changed.secrets()))
+                .onSuccess(credentials -> {
+                    if (!isStopped) {
+                        rotateKeys(changed, credentials);
+                    }
+                });
     }
 
     /** Switches to the secrets of a changed file, and closes the connections of peers that have only removed ones. */
-    void rotateKeys(SecretFile changed, SecretDerivedTlsCredentials credentials) {
+    private void rotateKeys(SecretFile changed, SecretDerivedTlsCredentials credentials) {
         List<SharedSecret> previous = content.secrets();
         content = changed;
-        if (changed.secrets().equals(previous)) {
-            return;
-        }
+        changed.warning().ifPresent(text -> logger.log(Level.WARNING, text));
         if (Collections.disjoint(changed.secrets(), previous)) {
             logger.log(
                     Level.WARNING,
-                    "all secrets in " + file
-                            + " were replaced at once: members that have only the old ones are disconnected."
+                    "all secrets in the secret file were replaced at once: members that have only the old ones are disconnected."
                             + " Unless the old ones were wrong, give those members the new file, or put the old encrypting secret back on the first line"
                             + " until all have the new one");
         }

@@ -1,18 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
-import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
-import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
@@ -25,46 +24,54 @@ import org.jspecify.annotations.Nullable;
  */
 public record TlsKeyPair(Buffer certificate, Buffer key) {
     private static final String[] KEY_TYPES = {"RSA", "EC"};
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)-----END CERTIFICATE-----");
 
     /**
-     * Reads both files and checks that they match, which may not be the case while they are being replaced. Blocks.
+     * Parses both files and checks that they match, which may not be the case while they are being replaced. Blocks.
      *
      * @param vertx the Vert.x instance whose parsers are used
-     * @param certificatePath the PEM file with the certificate chain
-     * @param keyPath the PEM file with the unencrypted RSA or EC private key
+     * @param certificate the PEM file with the certificate chain
+     * @param key the PEM file with the unencrypted RSA or EC private key
+     * @param previous the pair in use, whose chain must not have been truncated; null at the start
      * @throws IllegalStateException if a file cannot be used; the message names it and the reason
      */
-    public static TlsKeyPair read(Vertx vertx, String certificatePath, String keyPath) {
-        TlsKeyPair pair = new TlsKeyPair(contents("certificate", certificatePath), contents("key", keyPath));
+    public static TlsKeyPair of(
+            Vertx vertx, CredentialFile certificate, CredentialFile key, @Nullable TlsKeyPair previous) {
+        TlsKeyPair pair =
+                new TlsKeyPair(Buffer.buffer(withoutRepetitions(text(certificate))), Buffer.buffer(text(key)));
         try {
             pair.check(vertx);
         } catch (Exception unusable) { // the parsers of the platform throw many types
             throw new IllegalStateException(
-                    "cannot use the TLS certificate " + certificatePath + " with the key " + keyPath
+                    "cannot use the TLS certificate " + certificate.path() + " with the key " + key.path()
                             + ": " + unusable.getMessage()
                             + ". Give a PEM certificate and its own unencrypted RSA or EC private key",
                     unusable);
         }
-        return pair;
-    }
-
-    /**
-     * Reads both files again, and also rejects a certificate chain that was truncated. Blocks.
-     *
-     * @param vertx the Vert.x instance whose parsers are used
-     * @param certificatePath the PEM file with the certificate chain
-     * @param keyPath the PEM file with the unencrypted RSA or EC private key
-     * @param previous the previous content of the files; null if unknown
-     * @throws IllegalStateException if a file cannot be used; the message names it and the reason
-     */
-    public static TlsKeyPair read(Vertx vertx, String certificatePath, String keyPath, @Nullable TlsKeyPair previous) {
-        TlsKeyPair pair = read(vertx, certificatePath, keyPath);
         if (previous != null && pair.isTruncationOf(previous)) {
-            throw new IllegalStateException("the TLS certificate " + certificatePath
+            throw new IllegalStateException("the TLS certificate " + certificate.path()
                     + " looks truncated: it is a prefix of its previous content. Write the complete"
                     + " file again, or restart the node if the shorter chain is intended");
         }
         return pair;
+    }
+
+    /** {@return the PEM text of a file} Throws an {@link IllegalStateException} if the file is unreadable or unprotected. */
+    public static String text(CredentialFile file) {
+        try {
+            return file.text();
+        } catch (IOException | IllegalArgumentException unusable) {
+            throw new IllegalStateException(unusable.getMessage(), unusable);
+        }
+    }
+
+    /** A chain repeats its authority if that was appended to a full chain. The JDK would take that for a loop. */
+    private static String withoutRepetitions(String chain) {
+        Set<String> seen = new HashSet<>();
+        return CERTIFICATE
+                .matcher(chain)
+                .replaceAll(block -> seen.add(block.group(1).replaceAll("\\s", "")) ? "$0" : "");
     }
 
     private boolean isTruncationOf(TlsKeyPair previous) {
@@ -78,17 +85,10 @@ public record TlsKeyPair(Buffer certificate, Buffer key) {
         return new PemKeyCertOptions().setCertValue(certificate).setKeyValue(key);
     }
 
-    @SuppressWarnings("UnusedException")
-    private static Buffer contents(String what, String path) {
-        try {
-            return Buffer.buffer(Files.readAllBytes(Path.of(path)));
-        } catch (IOException unreadable) {
-            // The cause is omitted, because its message repeats the file name, which may be the key itself.
-            throw new IllegalStateException(ErrorMessageSecretRedactor.ofFile(
-                    Path.of(path),
-                    "cannot read the TLS " + what + " file " + path + ": " + ErrorTextSanitizer.ofFile(unreadable)
-                            + ". Check the path and the file's permissions"));
-        }
+    /** {@return a description without the key} */
+    @Override
+    public String toString() {
+        return "TlsKeyPair";
     }
 
     // The platform accepts any key with any certificate, and every handshake would then fail.

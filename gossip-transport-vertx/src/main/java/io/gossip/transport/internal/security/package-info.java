@@ -16,12 +16,15 @@
  * {@code SecretDerivedCertificateAuthority}, with which a member certifies its own key ({@code SecretDerivedTlsCredentials}). A {@code TlsAuthorizationGate}
  * in each pipeline passes data only while the peer is authorized.
  *
- * <p><b>Key rotation.</b> {@code SecretFileWatcher} polls the secret file, and {@code SharedSecretManager} applies a change
+ * <p><b>Key rotation.</b> {@code SharedSecretManager} applies a change of the secret file
  * to both layers. The first secret encrypts and all decrypt, so a secret is added everywhere, then moved first, and
  * only then is the old one removed.
  *
  * <p><b>Other keys.</b> {@code IdentityKeyFile} reads the key with which {@code gossip-core} signs state, and
  * {@code TlsKeyPair} reads the operator's certificates for HTTP and direct messages.
+ *
+ * <p><b>Files.</b> {@code CredentialFile} reads every file of secrets, tokens, keys or certificates, and checks its permissions.
+ * {@code WatchedFile} decides when a change is complete, and {@code CredentialReloader} applies it or reports its rejection.
  *
  * <p>{@code docs/internals/protocol.md} specifies the formats.
  */

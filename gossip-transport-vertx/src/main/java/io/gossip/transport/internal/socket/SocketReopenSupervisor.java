@@ -25,6 +25,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -122,6 +123,11 @@ public final class SocketReopenSupervisor {
 
     public ConnectionSecurity security() {
         return SharedSecretManager.security(keyring);
+    }
+
+    /** {@return the setting of the secret file if its latest change was rejected} May be called on any thread. */
+    public List<String> rejectedFiles() {
+        return keyring == null ? List.of() : keyring.rejected();
     }
 
     public GossipAddress address() {

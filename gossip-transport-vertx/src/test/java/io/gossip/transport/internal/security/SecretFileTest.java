@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,17 +21,8 @@ class SecretFileTest {
     @TempDir
     Path directory = Path.of("unset");
 
-    private Path file(byte[] content, String mode) throws IOException {
-        Path file = directory.resolve("secrets");
-        Files.deleteIfExists(file); // Only root can overwrite a read-only file.
-        Files.write(file, content);
-        return OS.WINDOWS.isCurrentOs()
-                ? file
-                : Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
-    }
-
     private Path file(String text) throws IOException {
-        return file(text.getBytes(StandardCharsets.UTF_8), "rw-------");
+        return Files.writeString(directory.resolve("secrets"), text);
     }
 
     @ParameterizedTest
@@ -74,18 +62,20 @@ class SecretFileTest {
                 .hasMessageNotContainingAny("password", "too short", "and more", ONE);
     }
 
-    @Test
-    @DisabledOnOs(OS.WINDOWS)
-    void rejectsWorldWritableFileAndWarnsOfWorldReadableOne() throws IOException {
-        byte[] secret = ONE.getBytes(StandardCharsets.US_ASCII);
+    @ParameterizedTest
+    @CsvSource({
+        "'<2>\nMDEyMzQ1Njc4OWFiY2RlZg==\n', :2:, wrapped the previous line",
+        "'\uFEFF<1>\r\n\uFEFF<2>\r\n', :2:, byte order mark",
+        "'GOSSIP_SECRET=<1>', :1:, sets a variable",
+        "'<2>\nexport GOSSIP_SECRET=<1>', :2:, sets a variable"
+    })
+    void namesTheCauseOfAnAmbiguousFile(String text, String line, String cause) throws IOException {
+        Path file = file(text.replace("<1>", ONE).replace("<2>", TWO));
 
-        assertThat(SecretFile.read(file(secret, "r--r-----")).warning()).isEmpty();
-        assertThat(SecretFile.read(file(secret, "r--r--r--")).warning())
-                .get()
-                .asString()
-                .contains("chmod 600", "mode 0440");
-        Path open = file(secret, "rw-rw-rw-");
-        assertThatThrownBy(() -> SecretFile.read(open)).hasMessageContaining("chmod 600 " + open);
+        assertThatThrownBy(() -> SecretFile.read(file))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll(file + line, cause)
+                .hasMessageNotContainingAny(ONE, TWO, "MDEy");
     }
 
     @Test
@@ -100,20 +90,20 @@ class SecretFileTest {
     }
 
     @Test
-    void detectsTruncatedFile() throws IOException {
-        SecretFile whole = SecretFile.read(file(ONE + "\n"));
-        for (int length = 1; length <= TWO.length(); length++) {
-            Path file = file(TWO.substring(0, length));
-            assertThatThrownBy(() -> SecretFile.read(file, whole))
+    void rejectsEveryPrefixOfASecretInUseButNoOtherSecret() throws IOException {
+        String secret = TWO + "3";
+        SecretFile whole = SecretFile.read(file(secret + "\n"));
+        for (int length = 1; length < secret.length(); length++) {
+            Path file = file(secret.substring(0, length));
+            assertThatThrownBy(() -> reload(file, whole))
                     .as("%d characters", length)
                     .isInstanceOf(IllegalArgumentException.class);
         }
-        assertThat(SecretFile.read(file(TWO + "\n"), whole).secrets()).containsExactly(SharedSecret.of(TWO));
-        assertThat(SecretFile.read(file(TWO + "\n" + ONE), whole).secrets()).hasSize(2);
-        SecretFile unended = SecretFile.read(file(ONE));
-        assertThat(SecretFile.read(file(TWO), unended).secrets())
-                .as("a file that never had a final newline")
-                .containsExactly(SharedSecret.of(TWO));
+        assertThat(reload(file(ONE), whole).secrets()).containsExactly(SharedSecret.of(ONE));
+    }
+
+    private static SecretFile reload(Path file, SecretFile previous) throws IOException {
+        return SecretFile.of(CredentialFile.read(file, CredentialFile.Kind.SECRETS), previous);
     }
 
     @Test
@@ -122,9 +112,9 @@ class SecretFileTest {
 
         for (String joined : new String[] {ONE + TWO + "\n", TWO + ONE}) {
             Path file = file(joined);
-            assertThatThrownBy(() -> SecretFile.read(file, running)).hasMessageContaining("on one line");
+            assertThatThrownBy(() -> reload(file, running)).hasMessageContaining("on one line");
         }
-        assertThat(SecretFile.read(file(ONE + "\n" + TWO + "\n"), running).secrets())
+        assertThat(reload(file(ONE + "\n" + TWO + "\n"), running).secrets())
                 .containsExactly(SharedSecret.of(ONE), SharedSecret.of(TWO));
     }
 
@@ -134,14 +124,14 @@ class SecretFileTest {
         SecretFile joined = SecretFile.read(file(TWO + three + "\n"));
 
         assertThat(joined.warning()).get().asString().contains("two secrets");
-        assertThat(SecretFile.read(file(TWO + "\n" + three), joined).secrets()).hasSize(2);
-        assertThat(SecretFile.read(file(TWO + "\n"), joined).secrets()).containsExactly(SharedSecret.of(TWO));
+        assertThat(reload(file(TWO + "\n" + three), joined).secrets()).hasSize(2);
+        assertThat(reload(file(TWO + "\n"), joined).secrets()).containsExactly(SharedSecret.of(TWO));
     }
 
     @ParameterizedTest
     @CsvSource({"rwxrwxrwx, true, true", "rwxrwxrwx, false, false", "r--r--rw-, false, true", "rw-rw-r--, true, false"})
     void theModeOfAReadOnlyMountDoesNotCount(String mode, boolean isWritable, boolean isRejected) {
-        assertThat(PermissionCheckedFile.isWorldWritable(PosixFilePermissions.fromString(mode), isWritable))
+        assertThat(CredentialFile.isWorldWritable(PosixFilePermissions.fromString(mode), isWritable))
                 .isEqualTo(isRejected);
     }
 

@@ -1,103 +1,135 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.security;
 
+import io.gossip.common.internal.status.ReloadHealth;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.security.CredentialFile;
+import io.gossip.transport.internal.security.CredentialReloader;
 import io.gossip.transport.internal.security.TlsKeyPair;
+import io.gossip.transport.internal.security.WatchedFile;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.ServerSSLOptions;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reloads a server's TLS certificate when its files change, without closing the listener or any connection. It compares
- * contents rather than modification times, because mounted secrets are replaced by switching symbolic links, and clocks
- * differ.
+ * Reloads a server's TLS certificate when its files change, without closing the listener or any connection.
  *
- * <p><b>Threads:</b> confined to one context; files are read on worker threads.
+ * <p><b>Threads:</b> confined to one context, except for {@link #rejected}; files are read on worker threads.
  */
-public final class CertificateReloader {
+public final class CertificateReloader implements ReloadHealth {
     private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(CertificateReloader.class);
-    private static final long PERIOD_MILLIS = 10_000;
 
     private final Vertx vertx;
-    private String certificatePath;
-    private String keyPath;
-    private @Nullable TlsKeyPair current;
+    private List<String> paths;
+    private volatile @Nullable CredentialReloader<TlsKeyPair> files;
+    private @Nullable TlsKeyPair installed;
     private @Nullable HttpServer server;
-    private String lastFailure = "";
+    private boolean isStopped;
 
     public CertificateReloader(Vertx vertx, String certificatePath, String keyPath) {
         this.vertx = vertx;
-        this.certificatePath = certificatePath;
-        this.keyPath = keyPath;
+        this.paths = List.of(certificatePath, keyPath);
     }
 
     /** Loads the initial certificate and key. */
     public Future<TlsKeyPair> loadInitial() {
-        return read().onSuccess(pair -> current = pair);
+        return open(paths).map(opened -> {
+            files = opened;
+            installed = opened.current();
+            return opened.current();
+        });
     }
 
-    /** Checks the files periodically until the verticle stops. */
+    /** Checks the files periodically until {@link #stop}. */
     public void watch(HttpServer bound) {
         server = bound;
-        vertx.setPeriodic(PERIOD_MILLIS, tick -> reload());
+        Context context = vertx.getOrCreateContext();
+        Objects.requireNonNull(files)
+                .watch(
+                        context,
+                        (millis, task) -> TimerHandleFactory.setTimer(context, millis, task),
+                        CredentialReloader.POLL_MILLIS,
+                        this::install);
+    }
+
+    public void stop() {
+        isStopped = true;
+        if (files != null) {
+            files.stop();
+        }
+    }
+
+    @Override
+    public List<String> rejected() {
+        CredentialReloader<TlsKeyPair> watched = files;
+        return watched == null ? List.of() : watched.rejected();
     }
 
     /** Reloads the files and returns whether they changed. Fails without changes if they are unusable. */
     public Future<Boolean> reload() {
-        return read().compose(pair -> install(pair, certificatePath)).onFailure(this::logFailure);
+        TlsKeyPair before = installed;
+        return Objects.requireNonNull(files)
+                .reload(vertx.getOrCreateContext(), this::install)
+                .map(reloaded -> !Objects.equals(before, installed));
     }
 
     /**
      * Switches to other files. Fails with an {@link IllegalArgumentException}, without changes, if they are unusable.
      */
-    public Future<Boolean> change(String newCertificatePath, String newKeyPath) {
-        return read(newCertificatePath, newKeyPath)
-                .recover(unusable -> Future.failedFuture(new IllegalArgumentException(unusable.getMessage(), unusable)))
-                .compose(pair -> install(pair, newCertificatePath))
-                .onSuccess(changed -> {
-                    certificatePath = newCertificatePath;
-                    keyPath = newKeyPath;
-                });
+    public Future<Void> change(String certificatePath, String keyPath) {
+        List<String> wanted = List.of(certificatePath, keyPath);
+        Future<?> changed = wanted.equals(paths)
+                ? reload()
+                : open(wanted).compose(opened -> install(opened.current()).onSuccess(done -> follow(wanted, opened)));
+        return changed.<Void>mapEmpty()
+                .recover(
+                        unusable -> Future.failedFuture(new IllegalArgumentException(unusable.getMessage(), unusable)));
     }
 
-    private Future<Boolean> install(TlsKeyPair pair, String source) {
-        if (pair.equals(current)) {
-            lastFailure = "";
-            return Future.succeededFuture(false);
+    private void follow(List<String> wanted, CredentialReloader<TlsKeyPair> opened) {
+        if (!isStopped) {
+            Objects.requireNonNull(files).stop();
+            paths = wanted;
+            files = opened;
+            watch(Objects.requireNonNull(server));
+        }
+    }
+
+    private Future<CredentialReloader<TlsKeyPair>> open(List<String> names) {
+        LongSupplier clock = Environment.of(vertx)::nanoTime;
+        return Workers.CERT.call(
+                vertx,
+                () -> new CredentialReloader<>(
+                        "tls-cert or tls-key",
+                        List.of(
+                                new WatchedFile(Path.of(names.getFirst()), CredentialFile.Kind.CERTIFICATES, clock),
+                                new WatchedFile(Path.of(names.getLast()), CredentialFile.Kind.TLS_KEY, clock)),
+                        (read, previous) -> TlsKeyPair.of(vertx, read.getFirst(), read.getLast(), previous),
+                        Workers.CERT,
+                        LOGGER));
+    }
+
+    private Future<?> install(TlsKeyPair pair) {
+        if (pair.equals(installed)) {
+            return Future.succeededFuture();
         }
         return Objects.requireNonNull(
                         server, "a TLS certificate was reloaded before the server was bound; please report this bug")
                 .updateSSLOptions(
                         new ServerSSLOptions().setKeyCertOptions(pair.keyCert()).setUseAlpn(false), true)
-                .map(done -> {
-                    current = pair;
-                    lastFailure = "";
-                    LOGGER.log(System.Logger.Level.INFO, "Reloaded the TLS certificate from " + source);
-                    return true;
+                .onSuccess(done -> {
+                    installed = pair;
+                    LOGGER.log(System.Logger.Level.INFO, "Reloaded the TLS certificate");
                 });
-    }
-
-    private Future<TlsKeyPair> read() {
-        return read(certificatePath, keyPath);
-    }
-
-    private Future<TlsKeyPair> read(String certificate, String key) {
-        TlsKeyPair previous = current;
-        return Workers.CERT.call(vertx, () -> TlsKeyPair.read(vertx, certificate, key, previous));
-    }
-
-    private void logFailure(Throwable failure) {
-        String reason = String.valueOf(failure.getMessage());
-        if (!reason.equals(lastFailure)) {
-            lastFailure = reason;
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "TLS reload failed, keeping the current certificate. Correct the files, which are checked again every "
-                            + PERIOD_MILLIS / 1_000 + " s: " + reason);
-        }
     }
 }

@@ -2,19 +2,17 @@
 package io.gossip.web.internal.settings;
 
 import io.gossip.config.internal.file.CredentialReloadCorruptionCheck;
-import io.gossip.config.internal.file.SmallFileReader;
+import io.gossip.transport.internal.security.CredentialEntries;
+import io.gossip.transport.internal.security.CredentialFile;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The format of all token files: one bearer token per line. Blank lines and
- * lines that start with {@code #} are ignored. A file with only comments revokes its tokens, but an empty file is an error,
- * because a failed write leaves one.
+ * The format of all token files: one bearer token per line. A file with only comments revokes its tokens, but an empty file is an
+ * error, because a failed write leaves one.
  */
 public final class TokenFile {
     private static final int MIN_LENGTH = 16; // shorter tokens can be guessed
@@ -23,29 +21,29 @@ public final class TokenFile {
     private TokenFile() {}
 
     /**
-     * Reads a file. Blocks.
+     * Parses a file.
      *
-     * @param errors receives the errors in the content, which never quote a token; if there are any, the result must not be used
-     * @throws IOException if the file cannot be read; the caller has to add the file name
+     * @param previous the tokens in use, whose prefixes and joins are rejected; null at the start, which needs a token
+     * @throws IOException if the file could not be read; the message names it
+     * @throws IllegalArgumentException if the content is invalid or the file is world-writable; the message never quotes a token
      */
-    public static List<String> read(Path file, Consumer<String> errors) throws IOException {
-        List<String> lines = SmallFileReader.text(file).lines().toList();
-        if (lines.stream().allMatch(String::isBlank)) {
-            errors.accept(noToken(file));
+    public static List<String> parse(CredentialFile file, @Nullable List<String> previous) throws IOException {
+        CredentialEntries entries = CredentialEntries.of(file);
+        List<String> tokens = entries.parse(TokenFile::checked);
+        if (previous == null ? tokens.isEmpty() : entries.isBlank()) {
+            throw new IllegalArgumentException(noToken(entries.source()));
         }
-        List<String> tokens = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            try {
-                if (isToken(lines.get(i))) {
-                    String token = lines.get(i).strip();
-                    checkFormat(token);
-                    tokens.add(token);
-                }
-            } catch (IllegalArgumentException malformed) {
-                errors.accept(file + ":" + (i + 1) + ": " + malformed.getMessage());
-            }
+        if (previous != null) {
+            damage(previous, tokens).ifPresent(reason -> {
+                throw new IllegalArgumentException(reason);
+            });
         }
         return tokens;
+    }
+
+    private static String checked(String token) {
+        checkFormat(token);
+        return token;
     }
 
     /** Throws an {@link IllegalArgumentException}, which does not quote the token, if that is malformed. */
@@ -57,13 +55,8 @@ public final class TokenFile {
         }
     }
 
-    /** {@return whether a line is neither blank nor a comment} */
-    public static boolean isToken(String line) {
-        return !line.isBlank() && !line.strip().startsWith("#");
-    }
-
     /** {@return the error for a file without tokens, with which no member may start} */
-    public static String noToken(Path file) {
+    public static String noToken(String file) {
         return file + " contains no token; write one token per line";
     }
 

@@ -2,19 +2,21 @@
 package io.gossip.web.internal.settings;
 
 import io.gossip.common.internal.status.ReloadHealth;
-import io.gossip.config.internal.file.FileContentChangeDetector;
-import io.gossip.config.internal.text.ErrorMessageSecretRedactor;
-import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.GossipNodeOptions;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.security.CredentialFile;
+import io.gossip.transport.internal.security.CredentialReloader;
+import io.gossip.transport.internal.security.WatchedFile;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
@@ -31,11 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TokenFiles<R> implements ReloadHealth {
     private static final Logger LOG = VertxAwareLoggerFactory.of(TokenFiles.class);
-    private static final long POLL_MILLIS = 1_000;
 
     private final String server;
-    private final List<Source> sources = new CopyOnWriteArrayList<>();
-    private volatile boolean isClosed;
+    private final List<Source<R>> sources = new CopyOnWriteArrayList<>();
 
     /** Creates an empty set for a server, whose name begins the log lines. */
     public TokenFiles(String server) {
@@ -43,17 +43,31 @@ public final class TokenFiles<R> implements ReloadHealth {
     }
 
     /** Reads a file, unless it is null. Blocks, and throws an {@link IllegalArgumentException} that names the setting if it is unusable. */
-    public TokenFiles<R> add(String setting, @Nullable String file, R role) {
-        if (file != null) {
-            sources.add(new Source(setting, Path.of(file), role));
+    @SuppressWarnings("UnusedException") // the cause adds nothing to the message
+    public TokenFiles<R> add(Vertx vertx, String setting, @Nullable String file, R role) {
+        if (file == null) {
+            return this;
+        }
+        WatchedFile watched = new WatchedFile(Path.of(file), CredentialFile.Kind.TOKENS, Environment.of(vertx)::nanoTime);
+        try {
+            sources.add(new Source<>(
+                    new CredentialReloader<>(
+                            setting,
+                            List.of(watched),
+                            (files, previous) -> TokenFile.parse(files.getFirst(), previous),
+                            Workers.IO,
+                            LOG),
+                    role));
+        } catch (IOException | IllegalArgumentException unusable) {
+            throw new IllegalArgumentException(setting + ": " + unusable.getMessage());
         }
         return this;
     }
 
     /** Adds the files of a cluster manager's admin server. */
-    public TokenFiles<R> addAdminFiles(GossipNodeOptions manager, R reader, R writer) {
-        return add("admin-read-token-file", manager.getAdminReadTokenFile(), reader)
-                .add("admin-write-token-file", manager.getAdminWriteTokenFile(), writer);
+    public TokenFiles<R> addAdminFiles(Vertx vertx, GossipNodeOptions manager, R reader, R writer) {
+        return add(vertx, "admin-read-token-file", manager.getAdminReadTokenFile(), reader)
+                .add(vertx, "admin-write-token-file", manager.getAdminWriteTokenFile(), writer);
     }
 
     /** {@return whether a token file is set, even if all its tokens have been revoked} */
@@ -70,91 +84,40 @@ public final class TokenFiles<R> implements ReloadHealth {
 
     /** Checks the files until {@link #close}, and calls {@code apply} on the current context after each change. */
     public void watch(Vertx vertx, Supplier<Future<?>> apply) {
-        if (!areRequired()) {
-            return;
+        Context context = vertx.getOrCreateContext();
+        for (Source<R> source : sources) {
+            source.file.watch(
+                    context,
+                    (millis, task) -> TimerHandleFactory.setTimer(context, millis, task),
+                    CredentialReloader.POLL_MILLIS,
+                    tokens -> {
+                        source.tokens = tokens;
+                        return apply.get().onSuccess(applied -> LOG.log(Level.INFO, server + " has reloaded its tokens"));
+                    });
         }
-        vertx.setTimer(
-                POLL_MILLIS,
-                timer -> Workers.IO.call(vertx, this::reload).onComplete(reloaded -> {
-                    if (isClosed) {
-                        return;
-                    }
-                    watch(vertx, apply);
-                    if (reloaded.failed()) {
-                        LOG.log(Level.WARNING, server + " could not check its token files", reloaded.cause());
-                    } else if (reloaded.result()) {
-                        apply.get().onSuccess(applied -> LOG.log(Level.INFO, server + " has reloaded its tokens"));
-                    }
-                }));
     }
 
+    /** Stops the checks. Call it on the context of {@link #watch}. */
     public void close() {
-        isClosed = true;
-    }
-
-    /** Reads the files that have changed and settled, and returns whether one of them was usable. */
-    private synchronized boolean reload() {
-        boolean hasReloaded = false;
-        for (Source source : sources) {
-            hasReloaded |= source.reload();
-        }
-        return hasReloaded;
+        sources.forEach(source -> source.file.stop());
     }
 
     @Override
     public List<String> rejected() {
         return sources.stream()
-                .filter(source -> source.isRejected && !isClosed)
-                .map(source -> source.setting)
+                .flatMap(source -> source.file.rejected().stream())
                 .toList();
     }
 
-    private final class Source {
-        private final String setting;
-        private final Path file;
+    private static final class Source<R> {
+        private final CredentialReloader<List<String>> file;
         private final R role;
-        private final FileContentChangeDetector watch;
-        private volatile List<String> tokens = List.of();
-        private volatile boolean isRejected;
+        private volatile List<String> tokens;
 
-        Source(String setting, Path file, R role) {
-            this.setting = setting;
+        Source(CredentialReloader<List<String>> file, R role) {
             this.file = file;
             this.role = role;
-            watch = new FileContentChangeDetector(List.of(file)); // first, so that it sees a change during the read
-            tokens = read();
-            if (tokens.isEmpty()) {
-                throw new IllegalArgumentException(setting + ": " + TokenFile.noToken(file));
-            }
-        }
-
-        boolean reload() {
-            if (!watch.hasChanged(List.of(file))) {
-                return false;
-            }
-            try {
-                tokens = read();
-                isRejected = false;
-            } catch (IllegalArgumentException unusable) {
-                isRejected = true;
-                LOG.log(Level.WARNING, server + " keeps its previous tokens of " + unusable.getMessage());
-            }
-            return !isRejected;
-        }
-
-        private List<String> read() {
-            List<String> errors = new ArrayList<>();
-            try {
-                List<String> found = TokenFile.read(file, errors::add);
-                TokenFile.damage(tokens, found).ifPresent(errors::add);
-                if (errors.isEmpty()) {
-                    return found;
-                }
-            } catch (IOException unreadable) { // not kept as the cause, because the name may be a misplaced token
-                errors.add(ErrorMessageSecretRedactor.ofFile(
-                        file, "cannot read " + file + ": " + ErrorTextSanitizer.ofFile(unreadable)));
-            }
-            throw new IllegalArgumentException(setting + ": " + errors.get(0));
+            tokens = file.current();
         }
     }
 }

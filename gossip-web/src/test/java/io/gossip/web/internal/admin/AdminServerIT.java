@@ -13,6 +13,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.testkit.CapturedWarnings;
+import io.gossip.testkit.CredentialFiles;
 import io.gossip.testkit.FreePorts;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
@@ -306,8 +307,8 @@ class AdminServerIT {
 
     @Test
     void tokensProtectEverythingButHealthAndFollowTheirFiles(@TempDir Path directory) throws IOException {
-        Path readers = Files.writeString(directory.resolve("readers"), READER + "\n");
-        Path writers = Files.writeString(directory.resolve("writers"), WRITER + "\n");
+        Path readers = CredentialFiles.write(directory.resolve("readers"), READER + "\n");
+        Path writers = CredentialFiles.write(directory.resolve("writers"), WRITER + "\n");
         int port = start(options("a").setAdminReadTokenFile(readers.toString()).setAdminWriteTokenFile("" + writers))
                 .port();
 
@@ -334,45 +335,45 @@ class AdminServerIT {
                 .isEqualTo(404);
 
         try (CapturedWarnings warnings = new CapturedWarnings(TokenFiles.class.getName())) {
-            Files.writeString(readers, "");
-            warnings.await("keeps its previous tokens");
+            CredentialFiles.write(readers, "");
+            warnings.await("Cannot reload admin-read-token-file");
         }
         assertThat(status(port, "/metrics", "")).isEqualTo(401);
         assertThat(status(port, "/metrics", READER)).isEqualTo(200);
 
-        Files.writeString(readers, "another-0123456789\n");
+        CredentialFiles.write(readers, "another-0123456789\n");
         await("the old token is revoked", () -> status(port, "/metrics", READER) == 401);
         assertThat(status(port, "/metrics", "another-0123456789")).isEqualTo(200);
     }
 
     @Test
     void aFileWithOnlyCommentsRevokesItsTokensAndStopsAStart(@TempDir Path directory) throws IOException {
-        Path readers = Files.writeString(directory.resolve("readers"), "\uFEFF# Prometheus\r\n" + READER + "\r\n");
-        Path writers = Files.writeString(directory.resolve("writers"), WRITER + "\n");
+        Path readers = CredentialFiles.write(directory.resolve("readers"), "\uFEFF# Prometheus\r\n" + READER + "\r\n");
+        Path writers = CredentialFiles.write(directory.resolve("writers"), WRITER + "\n");
         int port = start(options("a").setAdminReadTokenFile("" + readers).setAdminWriteTokenFile("" + writers))
                 .port();
         BooleanSupplier isReported = () ->
                 send(HttpMethod.GET, port, "/health/ready", "").bodyAsString().contains("reload_rejected");
 
-        Files.writeString(readers, "short\n");
-        Files.writeString(writers, " # " + WRITER + "\n");
+        CredentialFiles.write(readers, "short\n");
+        CredentialFiles.write(writers, " # " + WRITER + "\n");
         await("the unusable file does not hold up the other", () -> status(port, "/metrics", WRITER) == 401);
         await("it is reported", isReported);
         assertThat(status(port, "/metrics", READER)).isEqualTo(200);
 
-        Files.writeString(readers, "#" + READER + "\n");
+        CredentialFiles.write(readers, "#" + READER + "\n");
         await("the last token is revoked", () -> status(port, "/metrics", READER) == 401);
         await("the problem ends", () -> !isReported.getAsBoolean());
         assertThat(status(port, "/metrics", "")).isEqualTo(401);
         assertThat(failureOf(options("b").setAdminReadTokenFile("" + readers))).hasMessageContaining("no token");
 
-        Files.writeString(readers, READER + "\n");
+        CredentialFiles.write(readers, READER + "\n");
         await("it is valid again", () -> status(port, "/metrics", READER) == 200);
     }
 
     @Test
     void worksWhileEveryThreadOfTheApplicationIsBlocked(@TempDir Path directory) throws IOException {
-        Path readers = Files.writeString(directory.resolve("readers"), READER + "\n");
+        Path readers = CredentialFiles.write(directory.resolve("readers"), READER + "\n");
         Member member = start(options("a").setAdminReadTokenFile(readers.toString()));
         Member other = start(options("b"));
         int port = member.port();
@@ -396,7 +397,7 @@ class AdminServerIT {
                     () -> registry.getMeters().stream()
                             .anyMatch(meter -> "carts".equals(meter.getId().getTag("map"))));
 
-            Files.writeString(readers, "another-0123456789\n");
+            CredentialFiles.write(readers, "another-0123456789\n");
             await("the old token is revoked", () -> status(port, "/metrics", READER) == 401);
         } finally {
             released.complete(null);
