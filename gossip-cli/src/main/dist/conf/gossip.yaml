@@ -9,7 +9,7 @@
 # "gossip config" lists all settings, "gossip config --schema" prints their JSON Schema, and "gossip config --check FILE"
 # validates this file.
 
-# The address of the HTTP API. Default: 127.0.0.1:10000. Beyond the loopback, it needs a token file (see below).
+# The address of the HTTP API. Default: 127.0.0.1:10000. Beyond the loopback, it needs a token (see below).
 #listen-addr: 0.0.0.0:8080
 
 # The UDP address for gossip. Default: derived from listen-addr or from the route to a seed node, otherwise 127.0.0.1:10000.

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Deploy it with a {@link io.gossip.eventbus.GossipVerticle} that has the same address prefix, in either order.
  * While that verticle is not running, reads get status 503.
  *
+ * <p>If the process has the environment variable {@code GOSSIP_READ_TOKEN} or {@code GOSSIP_WRITE_TOKEN}, the verticle requires a token,
+ * and accepts those of the variables besides its own, whatever its options. The options never contain them.
+ *
  * <p>The verticle needs a port of its own, and {@linkplain GossipWebOptions#setHost tokens beyond the loopback}. To use the application's server instead, mount a {@link GossipRouter}.
  *
  * <p>A response is rendered once per change of the node's snapshot and is shared by all clients. Regardless of the
@@ -198,8 +201,10 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> readSettings(GossipWebOptions options) {
-        HttpSettings settings = options.settings;
-        demanded = settings;
+        demanded = options.settings;
+        boolean hasOnlyVariables =
+                options.settings == null && !(this instanceof OwnSettings) && ProcessAccess.hasVariables(vertx);
+        HttpSettings settings = hasOnlyVariables ? HttpSettings.none() : options.settings;
         return readProtections(options)
                 .compose(read -> settings == null
                         ? Future.succeededFuture()
@@ -242,7 +247,8 @@ public class GossipWebVerticle extends VerticleBase {
         }
         files.review(options, DROPPED_REMEDY);
         return start(options)
-                .recover(failure -> Future.failedFuture(server == null ? files.withSource(failure, options) : failure))
+                .recover(failure -> Future.failedFuture(
+                        server == null && options.settings != null ? files.withSource(failure, options) : failure))
                 .onSuccess(started -> files.watch(() -> {
                     apply(options()); // not by reconfigure, because a broken certificate must not delay a revocation
                     return Future.succeededFuture();

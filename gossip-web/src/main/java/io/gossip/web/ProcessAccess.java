@@ -8,9 +8,12 @@ import static io.gossip.transport.internal.option.HttpOptionTable.TLS_KEY;
 import static io.gossip.transport.internal.option.HttpOptionTable.WRITE_TOKEN_FILE;
 
 import io.gossip.common.internal.status.ReloadHealth;
+import io.gossip.config.internal.source.CredentialVariable;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.ClusteredVertxMarker;
+import io.gossip.transport.internal.security.CredentialEntries;
 import io.gossip.transport.internal.security.CredentialFile;
 import io.gossip.transport.internal.security.TlsKeyPair;
 import io.gossip.web.internal.diagnosis.Finding;
@@ -23,13 +26,16 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Decides who may use a web verticle that has the {@linkplain GossipWebOptions#ofProcess options of the process}.
+ * Decides who may use a web verticle that has the {@linkplain GossipWebOptions#ofProcess options of the process}, or whose process has
+ * tokens in variables.
  *
- * <p>Its own tokens come from code, or else from the token files. Beside a cluster manager, it serves the same member as the
+ * <p>Its own tokens come from code, or else from the token files. Those of the variables always apply. Beside a cluster manager, it serves the same member as the
  * admin server, and must not be a way around that server's tokens. If those are set, they are therefore an upper bound, and
  * apply unchanged unless the verticle has tokens of its own. The result is computed from the current options and files, so no
  * reconfiguration or reload can drop one of the rules.
@@ -49,17 +55,34 @@ final class ProcessAccess {
     ProcessAccess(Vertx vertx, HttpSettings settings, GossipWebOptions options) {
         this.vertx = vertx;
         this.settings = settings;
-        own.add(vertx, settings.source(READ_TOKEN_FILE), settings.file(READ_TOKEN_FILE), TokenRole.READ)
-                .add(vertx, settings.source(WRITE_TOKEN_FILE), settings.file(WRITE_TOKEN_FILE), TokenRole.WRITE);
+        own.add(
+                        vertx,
+                        CredentialVariable.READ_TOKEN,
+                        settings.source(READ_TOKEN_FILE),
+                        settings.file(READ_TOKEN_FILE),
+                        TokenRole.READ)
+                .add(
+                        vertx,
+                        CredentialVariable.WRITE_TOKEN,
+                        settings.source(WRITE_TOKEN_FILE),
+                        settings.file(WRITE_TOKEN_FILE),
+                        TokenRole.WRITE);
         if (ClusteredVertxMarker.isIn(vertx)) {
             GossipNode manager = ClusteredVertxMarker.node(vertx, GossipNode.class)
                     .orElseThrow(
                             () -> new IllegalStateException(
                                     "the node of the cluster manager is not running: deploy the web verticle after Vert.x is clustered and before it closes"));
-            admin.addAdminFiles(vertx, manager.options(), TokenRole.READ, TokenRole.WRITE);
+            admin.addAdminTokens(vertx, manager.options(), TokenRole.READ, TokenRole.WRITE);
         }
         checkTls(options.getSecurity());
         warnIfRestricted(options);
+    }
+
+    /** Returns whether the process has tokens of the HTTP API in variables, which apply whatever the options are. */
+    static boolean hasVariables(Vertx vertx) {
+        Map<String, String> variables = Environment.of(vertx).settings().variables();
+        return Stream.of(CredentialVariable.READ_TOKEN, CredentialVariable.WRITE_TOKEN)
+                .anyMatch(name -> CredentialEntries.of(name, variables) != null);
     }
 
     /** Reports the settings that the options drop, which only a server on the loopback may do. Logs only what has changed. */
@@ -144,7 +167,19 @@ final class ProcessAccess {
 
     private List<AccessToken> ownTokens(GossipWebOptions options) {
         List<AccessToken> ofCode = options.getSecurity().getTokens();
-        return ofCode.isEmpty() ? own.current(AccessToken::new) : ofCode;
+        if (ofCode.isEmpty()) {
+            return own.current(AccessToken::new);
+        }
+        // If a token is listed twice, the later role counts.
+        return Stream.of(ofVariable(TokenRole.READ), ofCode, ofVariable(TokenRole.WRITE))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<AccessToken> ofVariable(TokenRole role) {
+        return own.ofVariable(role).stream()
+                .map(token -> new AccessToken(token, role))
+                .toList();
     }
 
     private static List<AccessToken> within(List<AccessToken> bound, List<AccessToken> tokens) {

@@ -355,7 +355,7 @@ class CredentialFilesTest {
             case TOKENS ->
                 new Member<List<String>>(
                         List.of(file),
-                        (files, previous) -> TokenFile.parse(files.getFirst(), previous),
+                        (files, previous) -> TokenFile.parse(files.getFirst(), previous, null),
                         tokens -> String.join(",", tokens));
             case IDENTITY_KEY ->
                 new Member<IdentityKeyFile>(

@@ -5,6 +5,7 @@ import io.gossip.cli.console.CommandException;
 import io.gossip.cli.console.CommandStreams;
 import io.gossip.cli.console.TextTable;
 import io.gossip.config.internal.source.ConfigException;
+import io.gossip.config.internal.source.CredentialVariable;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.HostPort;
 import io.gossip.transport.internal.node.SecretRule;
@@ -151,13 +152,17 @@ public final class ConfigCommand implements Callable<Integer> {
     }
 
     private void printEffective(ConfigSources sources) {
-        ValidatedNodeConfig loaded = ValidatedNodeConfig.of(sources.read());
+        ValidatedNodeConfig loaded = ValidatedNodeConfig.of(sources.read(), sources.credentials());
         // With --check, this is only a warning, because variables may add the secret to a file.
         missingSecret(loaded, true).ifPresent(error -> {
             throw new ConfigException(List.of(error));
         });
         sources.warnings(System.getProperties()).forEach(streams::printError);
         printWarnings(loaded);
+        Stream.of(CredentialVariable.values())
+                .filter(name -> Settings.OF_PROGRAM.find(name.fileKey()).isPresent()
+                        && sources.credentials().variable(name) != null)
+                .forEach(name -> streams.printError(name.variable() + " is set too; its value is never shown"));
         streams.line(
                 json
                         ? TextTable.visibleJson(EffectiveConfigFormatter.json(loaded.configuration())

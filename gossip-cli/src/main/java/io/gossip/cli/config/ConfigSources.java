@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the configuration file, or null if there is none
  * @param sources the other sources
+ * @param credentials the variables that hold credentials
  */
-public record ConfigSources(@Nullable Path file, SettingSources sources) {
+public record ConfigSources(@Nullable Path file, SettingSources sources, CredentialSources credentials) {
     /** {@return sources that consist only of a file} */
     public static ConfigSources ofFile(Path file) {
         return of(file, Map.of(), List.of());
@@ -42,7 +43,8 @@ public record ConfigSources(@Nullable Path file, SettingSources sources) {
      */
     static ConfigSources of(@Nullable Path fileFlag, Map<String, String> variables, List<RawSetting> flags) {
         Path file = fileFlag != null ? fileFlag : path(SettingSources.fileName(variables));
-        return new ConfigSources(file, SettingSources.of(Settings.OF_PROGRAM, variables, flags));
+        return new ConfigSources(
+                file, SettingSources.of(Settings.OF_PROGRAM, variables, flags), CredentialSources.of(variables));
     }
 
     /**
@@ -75,7 +77,7 @@ public record ConfigSources(@Nullable Path file, SettingSources sources) {
             content = ParsedConfigFile.failed(unreadable.lines());
         }
         try {
-            ValidatedNodeConfig.of(layeredOver(content.withErrors(usageErrors, misspelled)));
+            ValidatedNodeConfig.of(layeredOver(content.withErrors(usageErrors, misspelled)), credentials);
             return List.of();
         } catch (ConfigException invalid) {
             return invalid.errors();

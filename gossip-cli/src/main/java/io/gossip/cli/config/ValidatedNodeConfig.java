@@ -20,7 +20,6 @@ import io.gossip.web.TokenRole;
 import io.gossip.web.internal.monitoring.HttpAddressAdvertiser;
 import io.gossip.web.internal.settings.TokenFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,16 +48,16 @@ public record ValidatedNodeConfig(
             "--set", Set.of("--max-entry-bytes", "--profile"));
 
     /**
-     * Validates a configuration. Blocks.
+     * Validates a configuration, without the variables that hold credentials. Blocks.
      *
      * @throws ConfigException with all errors and their origins
      * @throws CommandException if the only errors are files that cannot be read
      */
     public static ValidatedNodeConfig of(LayeredConfiguration configuration) {
-        return of(configuration, CredentialSources.ofFiles());
+        return of(configuration, CredentialSources.of(Map.of()));
     }
 
-    /** Like {@link #of(LayeredConfiguration)}, with other sources of the credentials. */
+    /** Like {@link #of(LayeredConfiguration)}, with the credentials of a process. */
     public static ValidatedNodeConfig of(LayeredConfiguration configuration, CredentialSources credentials) {
         ValidatedNodeConfig valid = ofReload(configuration, credentials);
         List<String> errors = new ArrayList<>();
@@ -197,7 +196,10 @@ public record ValidatedNodeConfig(
         try {
             return file == null
                     ? List.of()
-                    : TokenFile.parse(credentials.tokenFiles().apply(Path.of(file)), tokens(role));
+                    : TokenFile.parse(
+                            credentials.tokenFile(file),
+                            tokens(role),
+                            credentials.variable(WebOptionsTranslator.tokenVariable(role)));
         } catch (IOException | IllegalArgumentException alreadyReported) {
             return tokens(role);
         }
@@ -219,12 +221,13 @@ public record ValidatedNodeConfig(
                 .toList();
     }
 
+    /** An error in a variable that holds credentials has its name as the flag, and already names it. */
     private static String withOrigin(LayeredConfiguration configuration, String flag, String reason) {
         return configuration
                 .keys()
                 .findByFlag(flag)
                 .flatMap(configuration::setting)
                 .map(setting -> setting.error(reason))
-                .orElse(flag + ": " + reason);
+                .orElse(flag.startsWith(ConfigKey.VARIABLE_PREFIX) ? reason : flag + ": " + reason);
     }
 }

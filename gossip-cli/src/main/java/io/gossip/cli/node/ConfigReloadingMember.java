@@ -64,7 +64,7 @@ final class ConfigReloadingMember {
         this.pollIntervalMillis = pollIntervalMillis;
         this.watch = new FileContentChangeDetector(sources.file());
         this.tokenFiles = new WatchedTokenFiles(nanoTime);
-        this.credentials = new CredentialSources(tokenFiles::complete);
+        this.credentials = sources.credentials().withTokenFiles(tokenFiles::complete);
         this.running = ValidatedNodeConfig.of(sources.read(), credentials);
         this.member = new OfferingMember(running.member().gossip(), running.offers());
         truncationGuard.accept(running.configuration().file());

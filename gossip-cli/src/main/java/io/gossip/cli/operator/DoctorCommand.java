@@ -12,6 +12,8 @@ import io.gossip.cli.doctor.DiagnosticEvidence;
 import io.gossip.cli.doctor.EvidenceCollector;
 import io.gossip.cli.doctor.OpenClusterCheck;
 import io.gossip.cli.doctor.PortReachabilityChecks;
+import io.gossip.config.internal.source.CredentialVariable;
+import io.gossip.transport.internal.security.CredentialEntries;
 import io.gossip.transport.internal.security.SecretFile;
 import io.gossip.transport.internal.security.SharedSecret;
 import io.gossip.web.internal.diagnosis.Diagnosis;
@@ -62,7 +64,8 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
-            description = "The member's secret file. Required for UDP probes if gossip is encrypted.")
+            description = "The member's secret file (default: the secrets in GOSSIP_SECRET). Required for UDP probes if"
+                    + " gossip is encrypted.")
     @Nullable
     Path secretFile;
 
@@ -107,9 +110,13 @@ public final class DoctorCommand extends AbstractHttpApiCommand {
 
     private List<SharedSecret> secrets() {
         try {
-            return secretFile == null ? List.of() : SecretFile.read(secretFile).secrets();
+            if (secretFile != null) {
+                return SecretFile.read(secretFile).secrets();
+            }
+            CredentialEntries variable = CredentialEntries.of(CredentialVariable.SECRET, System.getenv());
+            return variable == null ? List.of() : SecretFile.of(variable).secrets();
         } catch (IOException | IllegalArgumentException unusable) {
-            throw new CommandException("--secret-file: " + unusable.getMessage(), unusable);
+            throw new CommandException((secretFile == null ? "" : "--secret-file: ") + unusable.getMessage(), unusable);
         }
     }
 

@@ -38,6 +38,7 @@ final class ProcessCluster extends Cluster<MemberHandle> {
     private final String clusterId = UUID.randomUUID().toString();
     private final Map<MemberHandle, Release> started = new LinkedHashMap<>();
     private final List<MemberHandle> ready = new CopyOnWriteArrayList<>();
+    private @Nullable String secretVariable;
 
     /** Runs the members on free ports of the machine's own loopback. */
     ProcessCluster(String name, int heapMiB) {
@@ -78,6 +79,11 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 .setSecretFile(secretFile().toString())
                 .setListenAddress("127.0.0.1:0")
                 .setSeedNodes(ready.stream().map(MemberHandle::address).toList());
+    }
+
+    /** Gives the members that start from now on these secrets in {@code GOSSIP_SECRET}, and no secret file. */
+    void setSecretVariable(String secrets) {
+        secretVariable = secrets;
     }
 
     /** Starts members one after the other. */
@@ -126,10 +132,14 @@ final class ProcessCluster extends Cluster<MemberHandle> {
                 .put("randomSeed", randomSeed);
         // Without the second option, a full collection leaves some garbage in place.
         List<String> options = new ArrayList<>(List.of("-Xmx" + heapMiB + "m", "-XX:MarkSweepAlwaysCompactCount=1"));
-        options.add("-Dgossip.secret-file=" + secretFile());
+        List<String> java = new ArrayList<>();
+        if (secretVariable == null) {
+            options.add("-Dgossip.secret-file=" + secretFile());
+        } else {
+            java.addAll(List.of("env", "GOSSIP_SECRET=" + secretVariable));
+        }
         options.addAll(jvmOptions);
-        List<String> java =
-                MemberJvm.command(options, release.classPath(), SessionProcess.class, List.of(settings.encode()));
+        java.addAll(MemberJvm.command(options, release.classPath(), SessionProcess.class, List.of(settings.encode())));
         List<String> command = network == null ? java : network.at(started.size(), java);
         MemberHandle member = add(memberName, log -> new MemberHandle(memberName, command, log));
         started.put(member, release);

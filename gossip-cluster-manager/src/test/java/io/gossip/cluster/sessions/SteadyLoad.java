@@ -83,6 +83,11 @@ final class SteadyLoad implements AutoCloseable {
                 .isLessThan(writes.get() / 10);
     }
 
+    /** Returns the writes that have failed at ready members. */
+    List<String> failedWrites() {
+        return List.copyOf(failedWrites);
+    }
+
     @Override
     public void close() {
         timer.shutdownNow();

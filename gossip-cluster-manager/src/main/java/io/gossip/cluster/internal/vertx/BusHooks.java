@@ -4,6 +4,7 @@ package io.gossip.cluster.internal.vertx;
 import io.gossip.cluster.internal.status.ClusterManagerStatusRecorder;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.option.NodeSettings;
 import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
@@ -142,7 +143,7 @@ public final class BusHooks {
 
     private @Nullable ConnectionSecurity tls(GossipNode node) {
         try {
-            return node.options().getSecretFile() == null ? null : BusTls.choose(node, options());
+            return NodeSettings.of(node.options()).hasSecret() ? BusTls.choose(node, options()) : null;
         } catch (ReflectiveOperationException | RuntimeException inaccessible) {
             throw cannotProtect(inaccessible);
         }

@@ -6,6 +6,7 @@ import io.gossip.transport.GossipNode;
 import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.internal.node.NodeInternals;
+import io.gossip.transport.internal.option.NodeSettings;
 import io.gossip.transport.internal.security.ConnectionSecurity;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBusOptions;
@@ -26,7 +27,7 @@ final class BusTls {
     /** Fails with {@link IllegalArgumentException} if the application's TLS would open a closed cluster to other machines. */
     static Future<Void> admit(GossipNode node, EventBusOptions options) {
         GossipNodeOptions member = node.options();
-        boolean isClosed = member.getSecretFile() != null && member.getPlain() == PlainDatagrams.REFUSE;
+        boolean isClosed = NodeSettings.of(member).hasSecret() && member.getPlain() == PlainDatagrams.REFUSE;
         if (!isClosed || !options.isSsl() || authenticatesClients(options)) {
             return Future.succeededFuture();
         }

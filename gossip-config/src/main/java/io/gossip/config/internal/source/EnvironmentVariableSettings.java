@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The settings in the environment.
@@ -65,6 +66,9 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<Unknow
         Set<String> known = new TreeSet<>(byVariable.keySet());
         known.addAll(others);
         known.addAll(OF_CLIENTS);
+        Stream.of(CredentialVariable.values())
+                .filter(credential -> keys.find(credential.fileKey()).isPresent())
+                .forEach(credential -> known.add(credential.variable()));
         List<RawSetting> settings = new ArrayList<>();
         List<UnknownSetting> unknown = new ArrayList<>();
         new TreeMap<>(variables).forEach((name, value) -> {
@@ -120,7 +124,7 @@ public record EnvironmentVariableSettings(List<RawSetting> settings, List<Unknow
                 value,
                 NameSuggester.ofSetting(name.substring(PREFIX.length()), withoutPrefix(known))
                         .map(PREFIX::concat),
-                keys.foreignReasonOfVariable(name));
+                keys.foreignReasonOfVariable(name).or(() -> keys.foreignReasonOfVariable(name + "_FILE")));
     }
 
     private static List<String> withoutPrefix(Set<String> names) {

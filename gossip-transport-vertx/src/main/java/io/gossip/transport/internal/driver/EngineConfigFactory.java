@@ -68,7 +68,7 @@ public final class EngineConfigFactory {
      * Returns whether only authenticated senders get responses. Those have proven both the secret and their address.
      */
     private static boolean requiresAuthentication(GossipNodeOptions options) {
-        return options.getSecretFile() != null && options.getPlain() == PlainDatagrams.REFUSE;
+        return NodeSettings.of(options).hasSecret() && options.getPlain() == PlainDatagrams.REFUSE;
     }
 
     private static int payloadBytes(int datagramBytes, Transport transport) {

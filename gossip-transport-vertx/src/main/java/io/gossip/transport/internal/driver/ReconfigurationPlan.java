@@ -35,9 +35,11 @@ record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Recon
             Transport transport,
             long heapBytes) {
         NodeAddressSelector.check(wanted);
-        NodeSettings.of(wanted).checkPlaintextPolicy();
+        NodeSettings wantedSettings = new NodeSettings(NodeSettings.of(wanted));
+        wantedSettings.setSecretVariable(NodeSettings.of(current).hasSecretVariable());
+        wantedSettings.checkPlaintextPolicy();
         // Enabling or disabling encryption needs a restart, and the plaintext policy stays unchanged until then.
-        boolean staysEncrypted = current.getSecretFile() != null && wanted.getSecretFile() != null;
+        boolean staysEncrypted = NodeSettings.of(current).hasSecret() && wantedSettings.hasSecret();
         // Likewise, a signer list that was lost by accident must not make the node accept all state.
         boolean keepsSigners = current.getTrustedSigners().isEmpty()
                 == wanted.getTrustedSigners().isEmpty();
@@ -45,7 +47,7 @@ record ReconfigurationPlan(GossipNodeOptions options, GossipConfig config, Recon
         List<String> applied = new ArrayList<>();
         List<String> needRestart = new ArrayList<>();
         OptionValueStore values = NodeSettings.of(options).values();
-        OptionValueStore wantedValues = NodeSettings.of(wanted).values();
+        OptionValueStore wantedValues = wantedSettings.values();
         for (Option<?> option :
                 wantedValues.differences(NodeSettings.of(current).values())) {
             if (option.isLive()

@@ -2,6 +2,7 @@
 package io.gossip.transport.internal.node;
 
 import io.gossip.config.internal.option.OptionException;
+import io.gossip.config.internal.source.CredentialVariable;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.engine.ClusterAccess;
 import io.gossip.core.engine.GossipConfig;
@@ -41,6 +42,7 @@ import io.gossip.transport.internal.persistence.NodeStateRecorder;
 import io.gossip.transport.internal.persistence.RejoinPeerTracker;
 import io.gossip.transport.internal.persistence.StartupKeyMergePlan;
 import io.gossip.transport.internal.security.ConnectionSecurity;
+import io.gossip.transport.internal.security.CredentialEntries;
 import io.gossip.transport.internal.security.CredentialReloader;
 import io.gossip.transport.internal.security.IdentityKeyFile;
 import io.gossip.transport.internal.security.SharedSecretManager;
@@ -171,6 +173,8 @@ public final class NodeStarter {
 
     public Future<RunningNode> run() {
         NodeAddressSelector.check(options);
+        Map<String, String> variables = environment.settings().variables();
+        NodeSettings.of(options).setSecretVariable(CredentialEntries.of(CredentialVariable.SECRET, variables) != null);
         NodeSettings.of(options).checkPlaintextPolicy();
         NodeSettings.of(options).checkDurability();
         Promise<RunningNode> started = Promise.promise();
@@ -196,14 +200,13 @@ public final class NodeStarter {
     }
 
     private Future<RunningNode> openKeyring() {
-        String secretFile = options.getSecretFile();
-        return secretFile == null
+        return !NodeSettings.of(options).hasSecret()
                 ? openStore()
                 : SharedSecretManager.open(
                                 context,
                                 options.getClusterId(),
                                 options.getPlain(),
-                                secretFile,
+                                options.getSecretFile(),
                                 transport,
                                 logger,
                                 CredentialReloader.POLL_MILLIS)
@@ -475,7 +478,7 @@ public final class NodeStarter {
         if (seedPoller != null) {
             seeds.add("from a seed source");
         }
-        String encryption = options.getSecretFile() == null
+        String encryption = !NodeSettings.of(options).hasSecret()
                 ? "off"
                 : options.getPlain() == PlainDatagrams.REFUSE
                         ? "on"

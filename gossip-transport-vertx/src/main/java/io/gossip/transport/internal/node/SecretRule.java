@@ -2,6 +2,7 @@
 package io.gossip.transport.internal.node;
 
 import io.gossip.config.internal.option.OptionTable;
+import io.gossip.config.internal.source.CredentialVariable;
 import io.gossip.config.internal.source.RawSetting;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.transport.GossipNodeOptions;
@@ -11,6 +12,7 @@ import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.option.ApplicationSettings;
 import io.gossip.transport.internal.option.IgnoredSettings;
+import io.gossip.transport.internal.option.NodeSettings;
 import io.gossip.transport.internal.vertx.UnsharedAddress;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,7 +35,8 @@ public final class SecretRule {
     private static final String PLAIN = "plain";
     private static final String COMMANDS =
             "Run '(umask 077; gossip secret new > secrets)' once, copy the file to every member, and run"
-                    + " 'export GOSSIP_SECRET_FILE=secrets' there, or set secret-file. In Java, start from the options of ofProcess()";
+                    + " 'export GOSSIP_SECRET_FILE=secrets' there, or set secret-file, or put the secret in GOSSIP_SECRET."
+                    + " In Java, start from the options of ofProcess()";
 
     private final Vertx vertx;
     private final OptionTable table;
@@ -43,8 +46,9 @@ public final class SecretRule {
      *
      * @param where names it, as the beginning of an error
      * @param settings what the process had set when the server started
+     * @param hasSecretVariable whether the process has {@code GOSSIP_SECRET}
      */
-    private record Exposure(String where, List<RawSetting> settings) {}
+    private record Exposure(String where, List<RawSetting> settings, boolean hasSecretVariable) {}
 
     /** The first such server; null while there is none. Further ones need no check. */
     private volatile @Nullable Exposure exposure;
@@ -57,7 +61,7 @@ public final class SecretRule {
 
     /** {@return the error if the options neither have a secret nor ask for an open cluster} {@code where} says which server would be open. */
     public static Optional<String> missingSecret(GossipNodeOptions options, String where) {
-        return options.getSecretFile() != null || options.getPlain() == PlainDatagrams.SEND
+        return NodeSettings.of(options).hasSecret() || options.getPlain() == PlainDatagrams.SEND
                 ? Optional.empty()
                 : Optional.of(where + " without a secret, so anyone could join. " + COMMANDS
                         + ". For an open cluster, as Rust members need, or to join one that runs, set plain=send"
@@ -80,7 +84,8 @@ public final class SecretRule {
                 .compose(isExposed -> !isExposed
                         ? Future.succeededFuture()
                         : readSettings(options, where).map(settings -> {
-                            Exposure wanted = new Exposure(where, settings);
+                            Exposure wanted = new Exposure(
+                                    where, settings, NodeSettings.of(options).hasSecretVariable());
                             requireStrictEnough(wanted, options.getPlain());
                             missingSecret(options, where).ifPresent(error -> {
                                 throw new IllegalArgumentException(error);
@@ -105,7 +110,7 @@ public final class SecretRule {
      */
     public void admitChange(GossipNodeOptions wanted) {
         Exposure running = exposure;
-        if (running != null && wanted.getSecretFile() != null) {
+        if (running != null && (running.hasSecretVariable() || wanted.getSecretFile() != null)) {
             requireStrictEnough(running, wanted.getPlain());
         }
     }
@@ -120,7 +125,7 @@ public final class SecretRule {
             List<RawSetting> settings = ApplicationSettings.of(process).protections(Set.of(SECRET_FILE, PLAIN));
             RawSetting secret = find(settings, SECRET_FILE);
             if (secret != null && !secret.namesFile(options.getSecretFile())) {
-                throw overridden(where, "do not use the secret of", secret);
+                throw overridden(where, "do not use the secret of", name(secret));
             }
             return settings;
         });
@@ -128,16 +133,26 @@ public final class SecretRule {
 
     private void requireStrictEnough(Exposure server, PlainDatagrams wanted) {
         RawSetting plain = find(server.settings(), PLAIN);
-        RawSetting source = plain != null ? plain : find(server.settings(), SECRET_FILE);
-        if (source != null
+        RawSetting setting = plain != null ? plain : find(server.settings(), SECRET_FILE);
+        // The program passes its flags as options, and those are the operator's too.
+        boolean isOfVariable =
+                server.hasSecretVariable() && !Environment.of(vertx).settings().isClaimed();
+        if ((setting != null || isOfVariable)
                 && isWeaker(wanted, new GossipNodeOptions(RawSetting.jsonOf(server.settings(), table)).getPlain())) {
-            throw overridden(server.where(), "set plain=" + wanted.word() + ", and so weaken", source);
+            throw overridden(
+                    server.where(),
+                    "set plain=" + wanted.word() + ", and so weaken",
+                    setting != null ? name(setting) : CredentialVariable.SECRET.variable());
         }
     }
 
-    private static IllegalArgumentException overridden(String where, String how, RawSetting setting) {
-        return new IllegalArgumentException(where + " with options from code or JSON that " + how + " "
-                + setting.origin().name(setting.key()) + ". Start from GossipNodeOptions.ofProcess() or"
+    private static String name(RawSetting setting) {
+        return setting.origin().name(setting.key());
+    }
+
+    private static IllegalArgumentException overridden(String where, String how, String source) {
+        return new IllegalArgumentException(where + " with options from code or JSON that " + how + " " + source
+                + ". Start from GossipNodeOptions.ofProcess() or"
                 + " GossipOptions.ofProcess(), and override neither secret-file nor plain, or restart the process with"
                 + " other settings");
     }

@@ -46,11 +46,13 @@ public final class HttpOptionTable {
             .description(
                     "The file of bearer tokens that allow reading, one per line. If either token file is set, clients "
                             + "need a token.")
+            .guidance("The variable `GOSSIP_READ_TOKEN` can hold the tokens instead.")
             .live();
 
     public static final Option<String> WRITE_TOKEN_FILE = OPTIONS.define(HTTP, "writeTokenFile", PathType.FILE)
             .scopes(PROGRAM, VERTICLE)
             .description("The file of bearer tokens that allow reading and writing, one per line.")
+            .guidance("The variable `GOSSIP_WRITE_TOKEN` can hold the tokens instead.")
             .live();
 
     public static final Option<Boolean> SET_KV_BY_POST_ONLY = OPTIONS.define(HTTP, "setKvByPostOnly", Form.truth())

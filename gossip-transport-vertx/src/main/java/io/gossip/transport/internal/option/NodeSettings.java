@@ -35,6 +35,7 @@ public final class NodeSettings {
 
     private final OptionValueStore values;
     private @Nullable List<String> chosenAddresses;
+    private boolean hasSecretVariable;
 
     /** Creates settings in which nothing is set. */
     public NodeSettings() {
@@ -45,6 +46,7 @@ public final class NodeSettings {
     public NodeSettings(NodeSettings other) {
         values = new OptionValueStore(other.values);
         chosenAddresses = other.chosenAddresses;
+        hasSecretVariable = other.hasSecretVariable;
     }
 
     /** {@return the settings behind these options, which change with them} */
@@ -70,6 +72,20 @@ public final class NodeSettings {
         chosenAddresses = addresses;
     }
 
+    /** {@return whether the member's process has {@code GOSSIP_SECRET}} The options never hold its value. */
+    public boolean hasSecretVariable() {
+        return hasSecretVariable;
+    }
+
+    public void setSecretVariable(boolean isSet) {
+        hasSecretVariable = isSet;
+    }
+
+    /** {@return whether the member has a secret, from a file or from the variable} */
+    public boolean hasSecret() {
+        return hasSecretVariable || values.find(SECRET_FILE) != null;
+    }
+
     /** {@return whether the initial interval was set explicitly, even if to its default} */
     public boolean setsInitialInterval() {
         return values.isSet(NodeOptionTable.INITIAL_INTERVAL);
@@ -85,12 +101,12 @@ public final class NodeSettings {
                         Math.min(NodeDefaults.DEFAULT_MAX_STATE_BYTES, heapBytes / STATE_HEAP_DIVISOR));
     }
 
-    /** Rejects a policy that encrypts without a secret file, because the user may wrongly assume that traffic is protected. */
+    /** Rejects a policy that encrypts without a secret, because the user may wrongly assume that traffic is protected. */
     public void checkPlaintextPolicy() {
         OptionException.unless(
-                values.find(SECRET_FILE) != null || !values.isSet(PLAIN) || values.find(PLAIN) == PlainDatagrams.SEND,
+                hasSecret() || !values.isSet(PLAIN) || values.find(PLAIN) == PlainDatagrams.SEND,
                 "plain",
-                "needs a secretFile, because without one no traffic is encrypted; set secret-file, or plain=send for an open cluster");
+                "needs a secretFile, because without one no traffic is encrypted; set secret-file or GOSSIP_SECRET, or plain=send for an open cluster");
     }
 
     /** Rejects a directory that would not make the consistent data durable. */

@@ -1,15 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
+import io.gossip.config.internal.source.CredentialVariable;
+import io.gossip.config.internal.text.QuoteStripper;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The format that secrets and tokens share: one entry per line. Blank lines and lines that start with {@code #} are ignored. It guesses
+ * The format that secrets and tokens share: one entry per line, or in a variable also between commas. Blank lines and lines that start with {@code #} are ignored. It guesses
  * no other encoding, but its errors name the mistakes that ordinary tools make. They never quote an entry.
  *
  * <p><b>Threads:</b> immutable.
@@ -36,10 +42,35 @@ public final class CredentialEntries {
     /** {@return the lines of a file} Throws what {@link CredentialFile#text} throws. */
     public static CredentialEntries of(CredentialFile file) throws IOException {
         return new CredentialEntries(
-                file.path().toString(), file.text().lines().map(String::strip).toList(), line -> file.path() + ":" + line);
+                file.path().toString(),
+                file.text().lines().map(String::strip).toList(),
+                line -> file.path() + ":" + line);
     }
 
-    /** {@return the name of the file} */
+    /** {@return the entries of a variable, or null if it is not set} As with every variable, an empty one sets nothing. */
+    public static @Nullable CredentialEntries of(CredentialVariable credential, Map<String, String> variables) {
+        String name = credential.variable();
+        String value = variables.getOrDefault(name, "");
+        if (value.isBlank()) {
+            return null;
+        }
+        List<String> entries = QuoteStripper.unquoted(value)
+                .lines()
+                .filter(CredentialEntries::isEntry) // first, because a comment can have commas
+                .flatMap(line -> Stream.of(line.split(",", -1)))
+                .map(String::strip)
+                .toList();
+        return new CredentialEntries(name, entries, number -> name + ", entry " + number);
+    }
+
+    /** {@return the error for a file that is set beside this variable, and holds something else} */
+    public IllegalArgumentException differsFrom(Path file) {
+        return new IllegalArgumentException(
+                source + " and the file " + file + " differ, so it is unclear which applies."
+                        + " Give both the same entries, or start the member with only one of them");
+    }
+
+    /** {@return the name of the file or the variable} */
     public String source() {
         return source;
     }

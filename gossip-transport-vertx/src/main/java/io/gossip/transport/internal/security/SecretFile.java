@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a secret file, which holds one secret per line. The first encrypts, and all decrypt.
+ * The content of a secret file, or of {@code GOSSIP_SECRET}. The first encrypts, and all decrypt.
  *
  * @param secrets at least one secret
  * @param warning a problem with the content that its owner should fix
@@ -45,11 +45,21 @@ public record SecretFile(List<SharedSecret> secrets, Optional<String> warning) {
         return content;
     }
 
-    private static SecretFile of(CredentialEntries entries) {
+    /** Returns these secrets of a file, and throws an {@link IllegalArgumentException} if the variable is set to others. */
+    public SecretFile beside(@Nullable CredentialEntries variable, Path file) {
+        if (variable != null && !of(variable).secrets.equals(secrets)) {
+            throw variable.differsFrom(file);
+        }
+        return this;
+    }
+
+    /** Parses the secrets, and throws an {@link IllegalArgumentException} that does not quote them if they are invalid. */
+    public static SecretFile of(CredentialEntries entries) {
         List<SharedSecret> secrets = entries.parse(SharedSecret::of);
         if (secrets.isEmpty()) {
-            throw new IllegalArgumentException("there is no secret in " + entries.source()
-                    + "; copy the secrets of another member or, for a new cluster, create one with 'gossip secret new'");
+            throw new IllegalArgumentException(
+                    "there is no secret in " + entries.source()
+                            + "; copy the secrets of another member or, for a new cluster, create one with 'gossip secret new'");
         }
         if (secrets.size() > MAX_SECRETS) {
             throw new IllegalArgumentException(entries.source() + " has " + secrets.size() + " secrets, but at most "

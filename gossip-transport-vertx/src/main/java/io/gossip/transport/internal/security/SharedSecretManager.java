@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.security;
 
+import io.gossip.config.internal.source.CredentialVariable;
 import io.gossip.core.event.ClusterSnapshot;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.internal.keys.ReservedKeys;
@@ -10,12 +11,14 @@ import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.vertx.NodeEventLoopContext;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedSecretManager {
     private final NodeEventLoopContext context;
-    private final CredentialReloader<SecretFile> reloader;
+    private final @Nullable CredentialReloader<SecretFile> reloader; // null without a file
     private final long pollMillis;
     private final ReplayProtectedDatagramEncryption encryption;
     private final EncryptedTransport transport;
@@ -46,7 +49,8 @@ public final class SharedSecretManager {
             NodeEventLoopContext context,
             String clusterId,
             PlainDatagrams plain,
-            CredentialReloader<SecretFile> reloader,
+            SecretFile content,
+            @Nullable CredentialReloader<SecretFile> reloader,
             Transport delegate,
             Logger logger,
             long pollMillis) {
@@ -54,7 +58,7 @@ public final class SharedSecretManager {
         this.context = context;
         this.reloader = reloader;
         this.pollMillis = pollMillis;
-        this.content = reloader.current();
+        this.content = content;
         this.plain = plain;
         this.encryption = new ReplayProtectedDatagramEncryption(clusterId, content.secrets(), new SecureRandom());
         this.transport = new EncryptedTransport(delegate, encryption, plain, environment::nanoTime, logger);
@@ -64,28 +68,38 @@ public final class SharedSecretManager {
         applyPlaintextPolicy();
     }
 
-    /** Reads the secret file and derives the keys, on a worker thread. */
+    /** Reads the secrets and derives the keys, on a worker thread. Without a file, the process must have {@code GOSSIP_SECRET}. */
     public static Future<SharedSecretManager> open(
             NodeEventLoopContext context,
             String clusterId,
             PlainDatagrams plain,
-            String fileName,
+            @Nullable String fileName,
             Transport delegate,
             Logger logger,
             long pollMillis) {
         return Workers.IO.call(context.vertxContext(), () -> {
-            WatchedFile file = new WatchedFile(
-                    Path.of(fileName), CredentialFile.Kind.SECRETS, Environment.of(context.vertx())::nanoTime);
-            CredentialReloader<SecretFile> reloader = new CredentialReloader<>(
-                    "secret-file",
-                    List.of(file),
-                    (files, previous) -> SecretFile.of(files.getFirst(), previous),
-                    Workers.IO,
-                    logger);
-            reloader.current().warning().ifPresent(text -> logger.log(Level.WARNING, text));
+            Environment environment = Environment.of(context.vertx());
+            CredentialEntries variable = CredentialEntries.of(
+                    CredentialVariable.SECRET, environment.settings().variables());
+            CredentialReloader<SecretFile> reloader =
+                    fileName == null ? null : follow(Path.of(fileName), variable, environment, logger);
+            SecretFile content =
+                    reloader == null ? SecretFile.of(Objects.requireNonNull(variable)) : reloader.current();
+            content.warning().ifPresent(text -> logger.log(Level.WARNING, text));
             ReplayProtectedDatagramEncryption.warmUp();
-            return new SharedSecretManager(context, clusterId, plain, reloader, delegate, logger, pollMillis);
+            return new SharedSecretManager(context, clusterId, plain, content, reloader, delegate, logger, pollMillis);
         });
+    }
+
+    private static CredentialReloader<SecretFile> follow(
+            Path file, @Nullable CredentialEntries variable, Environment environment, Logger logger)
+            throws IOException {
+        return new CredentialReloader<>(
+                CredentialVariable.SECRET.fileKey(),
+                List.of(new WatchedFile(file, CredentialFile.Kind.SECRETS, environment::nanoTime)),
+                (files, previous) -> SecretFile.of(files.getFirst(), previous).beside(variable, file),
+                Workers.IO,
+                logger);
     }
 
     public EncryptedTransport transport() {
@@ -106,18 +120,22 @@ public final class SharedSecretManager {
     public void start(BiConsumer<String, String> keyWriter) {
         this.keyWriter = keyWriter;
         announce();
-        reloader.watch(context.vertxContext(), context, pollMillis, this::rotate);
+        if (reloader != null) {
+            reloader.watch(context.vertxContext(), context, pollMillis, this::rotate);
+        }
     }
 
     public void stop() {
         isStopped = true;
-        reloader.stop();
+        if (reloader != null) {
+            reloader.stop();
+        }
         tls.release();
     }
 
     /** {@return the setting of the secret file if its latest change was rejected} May be called on any thread. */
     public List<String> rejected() {
-        return reloader.rejected();
+        return reloader == null ? List.of() : reloader.rejected();
     }
 
     public void setPlaintextPolicy(PlainDatagrams value) {

@@ -78,7 +78,7 @@ public final class AdminVerticle extends VerticleBase implements AdminServer {
     public Future<?> start() {
         return Workers.IO
                 .call(vertx, () -> {
-                    tokens.addAdminFiles(vertx, options, TokenRole.READ, TokenRole.WRITE);
+                    tokens.addAdminTokens(vertx, options, TokenRole.READ, TokenRole.WRITE);
                     return droppedTokenFiles();
                 })
                 .compose(this::deployWeb);

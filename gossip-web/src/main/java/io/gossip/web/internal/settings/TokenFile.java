@@ -7,11 +7,12 @@ import io.gossip.transport.internal.security.CredentialFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of all token files: one bearer token per line. A file with only comments revokes its tokens, but an empty file is an
+ * The format of all token files and variables. A file with only comments revokes its tokens, but an empty file is an
  * error, because a failed write leaves one.
  */
 public final class TokenFile {
@@ -24,10 +25,13 @@ public final class TokenFile {
      * Parses a file.
      *
      * @param previous the tokens in use, whose prefixes and joins are rejected; null at the start, which needs a token
+     * @param variable the variable for the same tokens, if it is set; the file must not differ from it
      * @throws IOException if the file could not be read; the message names it
      * @throws IllegalArgumentException if the content is invalid or the file is world-writable; the message never quotes a token
      */
-    public static List<String> parse(CredentialFile file, @Nullable List<String> previous) throws IOException {
+    public static List<String> parse(
+            CredentialFile file, @Nullable List<String> previous, @Nullable CredentialEntries variable)
+            throws IOException {
         CredentialEntries entries = CredentialEntries.of(file);
         List<String> tokens = entries.parse(TokenFile::checked);
         if (previous == null ? tokens.isEmpty() : entries.isBlank()) {
@@ -37,6 +41,18 @@ public final class TokenFile {
             damage(previous, tokens).ifPresent(reason -> {
                 throw new IllegalArgumentException(reason);
             });
+        }
+        if (variable != null && !Set.copyOf(ofVariable(variable)).equals(Set.copyOf(tokens))) {
+            throw variable.differsFrom(file.path());
+        }
+        return tokens;
+    }
+
+    /** Parses a variable, and throws an {@link IllegalArgumentException} that does not quote it unless it has valid tokens. */
+    public static List<String> ofVariable(CredentialEntries variable) {
+        List<String> tokens = variable.parse(TokenFile::checked);
+        if (tokens.isEmpty()) {
+            throw new IllegalArgumentException(noToken(variable.source()));
         }
         return tokens;
     }
