@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.interfaces.EdECPrivateKey;
 import java.util.ArrayList;
@@ -192,6 +193,25 @@ class CredentialFilesTest {
         member.run(11);
 
         assertApplied(member, kind);
+    }
+
+    /** Its first line is a valid file, and alone it would lock out all who have only the current credential. */
+    @ParameterizedTest
+    @EnumSource(
+            value = Kind.class,
+            names = {"SECRETS", "TOKENS"})
+    void aFileThatIsCreatedAgainAndWrittenLineByLineAppliesOnce(Kind kind) throws IOException {
+        Member<?> member = running(kind);
+
+        Files.move(file(), directory.resolve("backup"));
+        write(file(), text(kind, NEW));
+        Files.setLastModifiedTime(directory, FileTime.fromMillis(1_000)); // the tool was slow to write its first line
+        member.run(10);
+        assertThat(member.applied).isEmpty();
+        Files.writeString(file(), text(kind, OLD), StandardOpenOption.APPEND);
+        member.run(11);
+
+        assertThat(member.applied).hasSize(1);
     }
 
     @ParameterizedTest

@@ -89,16 +89,21 @@ public final class WatchedFile {
 
     /**
      * Tells a renamed file from one that was deleted and is being written again, which has another inode too. A rename switches a link,
-     * or changes the file's status after its last write. The file system's clock can be too coarse to show that, so a final newline
-     * counts as well: no credential is cut off then.
+     * or changes the directory and the file's status after the last write. The file system's clock can be too coarse to show an order, and
+     * then a final newline decides, because with it no credential is cut off.
      */
     private boolean wasRenamed(CredentialFile found, Path target) {
-        if (found.endsWithNewline() || (seenTarget != null && !target.equals(seenTarget))) {
+        if (seenTarget != null && !target.equals(seenTarget)) {
             return true;
         }
         try {
-            return Files.getAttribute(path, "unix:ctime") instanceof FileTime statusChange
-                    && statusChange.compareTo(Files.getLastModifiedTime(path)) > 0;
+            FileTime written = Files.getLastModifiedTime(target);
+            if (written.compareTo(Files.getLastModifiedTime(target.resolveSibling("."))) > 0) {
+                return false;
+            }
+            return found.endsWithNewline()
+                    || (Files.getAttribute(target, "unix:ctime") instanceof FileTime statusChange
+                            && statusChange.compareTo(written) > 0);
         } catch (IOException | UnsupportedOperationException unknown) {
             return false;
         }
