@@ -367,8 +367,8 @@ public class GossipWebVerticle extends VerticleBase {
 
     /**
      * Reloads the TLS certificate and key now, instead of when their files have been renamed into place or have not
-     * changed for ten seconds. New connections use the new certificate; the listener and open connections are unaffected. May be called from any
-     * thread.
+     * changed for ten seconds. New connections use the new certificate; the listener and open connections are
+     * unaffected. May be called from any thread.
      *
      * @return whether the certificate or key changed. The future fails, and nothing changes, if the files are unusable
      *     or TLS is not configured
@@ -394,13 +394,14 @@ public class GossipWebVerticle extends VerticleBase {
      * Options that require a restart keep their current values and are listed in the result.
      *
      * <p>When the tokens change, all event streams end, so that clients must authenticate again when they reconnect.
-     * Beyond the loopback, removing the last token locks everybody out. May be called from any thread.
+     * Beyond the loopback, removing the last token locks everybody out. A change of only the tokens applies even if
+     * the TLS files have become unusable, which is then the problem {@code reload_rejected}. May be called from any thread.
      *
      * @param wanted the complete new options, including unchanged ones; they are copied
      * @return the options that were applied and those that require a restart, named as in
      *     {@link GossipWebOptions#toJson()}, with the prefix {@code security.} for security options. The future fails,
-     *     and nothing changes, if the certificate is unusable, the verticle has not started, or it listens beyond
-     *     the loopback and the options drop a protection that the settings of the process name
+     *     and nothing changes, if the certificate is unusable at any other change, the verticle has not started, or it
+     *     listens beyond the loopback and the options drop a protection that the settings of the process name
      */
     public Future<Reconfiguration> reconfigure(GossipWebOptions wanted) {
         GossipWebOptions copy = new GossipWebOptions(wanted);
@@ -425,6 +426,9 @@ public class GossipWebVerticle extends VerticleBase {
         exposure(options).requireSettings(dropped(options), DROPPED_REMEDY);
         return Objects.requireNonNull(listener)
                 .reconfigure(options.getSecurity())
+                // An unusable certificate is reported by its reloader, and must not delay a revocation.
+                .recover(
+                        unusable -> plan.changesOnlyTokens() ? Future.succeededFuture() : Future.failedFuture(unusable))
                 .map(listening -> {
                     if (currentOptions == null) { // stopped while the TLS files were being read
                         throw new IllegalStateException(STOPPED);

@@ -184,6 +184,23 @@ final class ReloadRollbackIT {
     }
 
     @Test
+    void anUnusableTlsFileDoesNotDelayARevocation() throws Exception {
+        SelfSignedPem pair = SelfSignedPem.selfSigned(directory, "pair");
+        write("gossip.yaml", BASE + "tls-cert: %s\ntls-key: %s\n".formatted(pair.certificate(), pair.key()));
+        GossipServer member =
+                LocalNode.await(ConfigReloadingMember.of(sources(), 20).start(process));
+
+        CredentialFiles.write(pair.certificate(), "<no value>");
+        write("tokens", NEW_TOKEN);
+        LocalNode.await("the old token is revoked", () -> tokens(member).equals(List.of(NEW_TOKEN)));
+        assertThat(problems(member)).contains("tls-cert or tls-key");
+
+        Files.delete(pair.key()); // already fails the validation
+        write("tokens", "# revoked");
+        LocalNode.await("the new token is revoked", () -> tokens(member).isEmpty());
+    }
+
+    @Test
     void aReloadOfTheConfigurationDoesNotTakeAHalfWrittenToken() throws IOException {
         write("gossip.yaml", BASE);
         AtomicLong nanos = new AtomicLong();
