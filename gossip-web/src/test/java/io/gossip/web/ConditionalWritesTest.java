@@ -124,6 +124,14 @@ class ConditionalWritesTest {
     }
 
     @Test
+    void aTagToWhichAProxyHasAppendedItsCompressionAllowsOneWrite() {
+        String compressed = tag.replaceFirst("\"$", "-gzip\"");
+
+        assertThat(put(COLOR, "blue", "If-Match", compressed).statusCode()).isEqualTo(200);
+        assertThat(put(COLOR, "green", "If-Match", compressed).statusCode()).isEqualTo(412);
+    }
+
+    @Test
     void aTagAllowsOnlyOneWrite() {
         HttpResponse<Buffer> first = put(COLOR, "blue", "If-Match", tag);
         HttpResponse<Buffer> second = put(COLOR, "green", "If-Match", tag);

@@ -134,6 +134,7 @@ class LongPollsTest {
         for (String uri : List.of(
                 "/members?on=data",
                 "/api/v1/members?state=live&on=data",
+                "/api/v1/members?state=ready&keys=s&on=data",
                 "/api/v1/members/self?on=data",
                 "/api/v1/members/self/keys?prefix=s&on=data",
                 "/api/v1/keys/service?on=data",
@@ -165,6 +166,38 @@ class LongPollsTest {
         Future<HttpResponse<Buffer>> last = held("/members?on=data");
         WebFixture.await(web.node.stopServing());
         assertThat(WebFixture.await(TIMEOUT_SECONDS, last).statusCode()).isEqualTo(503);
+    }
+
+    @Test
+    void ofReadyMembersEndWhenAKeyWithThePrefixGetsAnotherValue() {
+        start();
+        String uri = "/api/v1/members?state=ready&keys=a&on=data";
+        Future<HttpResponse<Buffer>> poll = held(uri);
+        String tag = web.get(uri).getHeader("ETag");
+
+        web.node.publish("b", "1", 2);
+        web.node.publish("a", "1", 3);
+        assertThat(web.get(uri + "&wait=20ms", Map.of("If-None-Match", tag)).statusCode())
+                .isEqualTo(304);
+        web.node.publish("ab", "2", 4);
+
+        assertThat(WebFixture.await(TIMEOUT_SECONDS, poll).bodyAsString())
+                .endsWith("\"values\":{\"a\":\"1\",\"ab\":\"2\"}}]}");
+    }
+
+    @Test
+    void acceptATagToWhichAProxyHasAppendedItsCompression() {
+        start();
+        for (String uri : List.of("/api/v1/members?on=data", "/api/v1/keys/a?on=data")) {
+            String tag = web.get(uri).getHeader("ETag");
+            for (String coding : List.of("-gzip\"", "-br\"")) {
+                int before = web.api().pendingLongPolls();
+                web.request(HttpMethod.GET, uri + "&wait=1m")
+                        .putHeader("If-None-Match", tag.replaceFirst("\"$", coding))
+                        .send();
+                WebFixture.await("the poll is pending", () -> web.api().pendingLongPolls() == before + 1);
+            }
+        }
     }
 
     @Test

@@ -65,7 +65,7 @@ final class MemberKeyValuesRenderer implements Function<MemberKeyValuesRenderer.
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append("{\"node\":");
         target.append(FRAMES.of(member.identity()).node);
-        target.append(",\"keys\":[");
+        target.append(",\"state\":\"" + JsonFieldCodec.enumName(member.state()) + "\",\"keys\":[");
         target.appendElements(
                 found.chunks().stream().map(chunk -> chunk.derive(JSON)).toList());
         target.append("],\"more\":" + found.more() + "}");
@@ -76,6 +76,9 @@ final class MemberKeyValuesRenderer implements Function<MemberKeyValuesRenderer.
     static EntityTag dataTag(KeyQuery query, MemberPicture member) {
         KeyQuery.Result found = query.in(member);
         DataDigest sum = FRAMES.of(member.identity()).digest(found.more());
+        if (!member.isLive()) { // a live member adds nothing, so that its tag is valid at members of any release
+            sum = sum.plus(DataDigest.of(JsonFieldCodec.enumName(member.state())));
+        }
         for (EntryChunk chunk : found.chunks()) {
             sum = sum.plus(chunk.derive(DIGEST));
         }

@@ -29,7 +29,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -39,7 +38,9 @@ import java.util.function.Supplier;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class MemberResources {
-    private static final List<String> STATES = List.of("all", "live", "dead", "left");
+    private static final List<String> STATES = Arrays.stream(MemberSummaryRenderer.State.values())
+            .map(JsonFieldCodec::enumName)
+            .toList();
 
     private final LocalNodeViewTracker cluster;
     private final ConditionalLongPollHandler reads;
@@ -67,7 +68,7 @@ public final class MemberResources {
         lists = new QueryDocumentCache<>(
                 vertx,
                 picture -> EntityTag.of(picture, MemberSummaryRenderer.LIST),
-                query -> picture -> summaries.list(query.filter(), query.onData(), picture));
+                query -> summaries.list(query.filter(), query.onData()));
     }
 
     public void addTo(ResourceRouter resources, MemberRemovalResource removal) {
@@ -127,12 +128,16 @@ public final class MemberResources {
 
     private void members(RoutingContext context) {
         RequestParameters parameters = RequestParameters.of(
-                context, "state", "service", "node_id", RequestParameters.WAIT, RequestParameters.ON);
+                context, "state", "service", "node_id", "keys", RequestParameters.WAIT, RequestParameters.ON);
         MemberSummaryRenderer.Filter filter = new MemberSummaryRenderer.Filter(
-                state(parameters.oneOf("state", STATES)), parameters.get("service"), parameters.get("node_id"));
+                MemberSummaryRenderer.State.valueOf(
+                        parameters.oneOf("state", STATES).toUpperCase(Locale.ROOT)),
+                parameters.get("service"),
+                parameters.get("node_id"),
+                parameters.get("keys"));
         ListQuery query = new ListQuery(filter, parameters.onData());
         if (query.onData()) {
-            reads.respondOnData(context, parameters.waitMillis(), new Interest.Members(), picture -> {
+            reads.respondOnData(context, parameters.waitMillis(), new Interest.Members(filter.keys()), picture -> {
                 reads.requireCompleteView();
                 return new DataSelection(
                         List.of(filter, picture),
@@ -170,9 +175,5 @@ public final class MemberResources {
             return new ConditionalLongPollHandler.Selected(
                     tag, () -> Future.succeededFuture(MemberSummaryRenderer.one(tag, member)));
         });
-    }
-
-    private static Optional<MemberState> state(String name) {
-        return name.equals("all") ? Optional.empty() : Optional.of(MemberState.valueOf(name.toUpperCase(Locale.ROOT)));
     }
 }

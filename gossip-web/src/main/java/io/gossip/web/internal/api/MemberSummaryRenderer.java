@@ -20,15 +20,17 @@ import io.gossip.web.internal.rendering.DataDigest;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -41,6 +43,8 @@ import java.util.stream.IntStream;
 final class MemberSummaryRenderer {
     static final String LIST = "members-v1";
     static final String ONE = "member";
+    private static final int MAX_FILTERS_WITH_KEYS = 64;
+    private static final SharedResponseChunks NO_FIELD = new SharedResponseChunks(List.of());
 
     /** The fields that differ between members that agree, or change with writes of unrelated keys. */
     private static final List<String> NOT_DATA = List.of("since_ms", "keys", "max_version", "last_gc_version");
@@ -49,38 +53,81 @@ final class MemberSummaryRenderer {
             new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
     private final MemberFragmentCache<DataDigest> digests = new MemberFragmentCache<>(MemberSummaryRenderer::digest);
 
-    /**
-     * A filter over members. An empty component matches all members.
-     *
-     * @param state the required state
-     * @param service a service that the member offers or has registered
-     * @param nodeId the required node id
-     */
-    record Filter(Optional<MemberState> state, Optional<String> service, Optional<String> nodeId) {}
+    /** The least recently used come first. */
+    private final Map<Filter, MemberFragmentCache<MemberValues>> values = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Returns a test of the positions in the snapshot's list of members. */
-    private IntPredicate matching(Filter filter, ClusterPicture picture) {
-        return i -> {
-            MemberPicture member = picture.members().get(i);
-            return filter.state().map(member.state()::equals).orElse(true)
-                    && filter.nodeId().map(member.identity().nodeId()::equals).orElse(true)
-                    && filter.service()
-                            .map(name -> PictureInternals.offerNames(member).contains(name))
-                            .orElse(true);
-        };
+    /** The values of the parameter {@code state}. */
+    enum State {
+        ALL,
+        READY,
+        LIVE,
+        DEAD,
+        LEFT;
+
+        boolean includes(MemberPicture member, ClusterPicture picture) {
+            return switch (this) {
+                case ALL -> true;
+                case READY -> picture.isReady(member);
+                case LIVE -> member.state() == MemberState.LIVE;
+                case DEAD -> member.state() == MemberState.DEAD;
+                case LEFT -> member.state() == MemberState.LEFT;
+            };
+        }
     }
 
-    /** Renders the members that match a filter. */
-    RenderedJsonDocument list(Filter filter, boolean onData, ClusterPicture picture) {
-        List<byte[]> members = fragments.of(picture);
-        ChunkedBodyBuilder target = new ChunkedBodyBuilder();
-        target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
-        target.append(Utf8JsonWriter.bytes(picture.clusterId()));
-        target.append(",\"members\":");
-        target.appendArray(members, matching(filter, picture));
-        target.append("}");
-        return new RenderedJsonDocument(
-                onData ? dataTag(filter, picture) : EntityTag.of(picture, LIST), target.finish());
+    /**
+     * What a list shows.
+     *
+     * @param state the required state
+     * @param service a service that the member offers or has registered; empty for all members
+     * @param nodeId the required node id; empty for all members
+     * @param keys the prefix of the keys to show; empty for none
+     */
+    record Filter(State state, Optional<String> service, Optional<String> nodeId, Optional<String> keys) {}
+
+    /** Returns the positions in the snapshot's list of the members that match. */
+    private static int[] matching(Filter filter, ClusterPicture picture) {
+        return IntStream.range(0, picture.members().size())
+                .filter(i -> {
+                    MemberPicture member = picture.members().get(i);
+                    return filter.state().includes(member, picture)
+                            && filter.nodeId()
+                                    .map(member.identity().nodeId()::equals)
+                                    .orElse(true)
+                            && filter.service()
+                                    .map(name ->
+                                            PictureInternals.offerNames(member).contains(name))
+                                    .orElse(true);
+                })
+                .toArray();
+    }
+
+    private static List<MemberPicture> at(int[] positions, ClusterPicture picture) {
+        return Arrays.stream(positions).mapToObj(picture.members()::get).toList();
+    }
+
+    /** Returns a function that renders the members that match a filter, and reuses the values of unchanged ones. */
+    Function<ClusterPicture, RenderedJsonDocument> list(Filter filter, boolean onData) {
+        MemberFragmentCache<SharedResponseChunks> fields = new MemberFragmentCache<>(member ->
+                filter.keys().map(prefix -> MemberValues.json(member, prefix)).orElse(NO_FIELD));
+        return picture -> {
+            int[] shown = matching(filter, picture);
+            List<byte[]> summaries = fragments.of(picture);
+            List<SharedResponseChunks> added = fields.of(at(shown, picture));
+            ChunkedBodyBuilder target = new ChunkedBodyBuilder();
+            target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
+            target.append(Utf8JsonWriter.bytes(picture.clusterId()));
+            target.append(",\"members\":[");
+            for (int i = 0; i < shown.length; i++) {
+                byte[] summary = summaries.get(shown[i]);
+                target.write(summary, 0, summary.length - 1); // without its closing brace
+                target.append(added.get(i));
+                target.append(i + 1 < shown.length ? "}," : "}");
+            }
+            target.append("]}");
+            return new RenderedJsonDocument(
+                    onData ? dataTag(filter, picture) : EntityTag.of(picture, LIST), target.finish());
+        };
     }
 
     /** Renders one member. */
@@ -89,12 +136,28 @@ final class MemberSummaryRenderer {
     }
 
     EntityTag dataTag(Filter filter, ClusterPicture picture) {
+        int[] shown = matching(filter, picture);
         List<DataDigest> all = digests.of(picture);
-        return IntStream.range(0, all.size())
-                .filter(matching(filter, picture))
-                .mapToObj(all::get)
-                .reduce(DataDigest.of(picture.clusterId()), DataDigest::plus)
-                .tag();
+        DataDigest sum = DataDigest.of(picture.clusterId());
+        for (int position : shown) {
+            sum = sum.plus(all.get(position));
+        }
+        if (filter.keys().isPresent()) {
+            for (MemberValues member : valuesOf(filter, filter.keys().get()).of(at(shown, picture))) {
+                sum = sum.plus(member.digest());
+            }
+        }
+        return sum.tag();
+    }
+
+    private synchronized MemberFragmentCache<MemberValues> valuesOf(Filter filter, String prefix) {
+        MemberFragmentCache<MemberValues> found = values.computeIfAbsent(
+                filter,
+                missing -> new MemberFragmentCache<>((member, earlier) -> MemberValues.of(member, prefix, earlier)));
+        if (values.size() > MAX_FILTERS_WITH_KEYS) {
+            values.remove(values.keySet().iterator().next());
+        }
+        return found;
     }
 
     static DataDigest digest(MemberPicture member) {

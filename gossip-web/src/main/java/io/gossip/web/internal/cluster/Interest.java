@@ -8,11 +8,19 @@ public sealed interface Interest {
     /** Every publication. */
     record Anything() implements Interest {}
 
-    /** The members, their states, and what they announce in reserved keys and in the key {@code service}. */
-    record Members() implements Interest {}
+    /**
+     * The members, their states and readiness, and what they announce in reserved keys and in the key {@code service}.
+     *
+     * @param keys a prefix, if the keys that have it count too
+     */
+    record Members(Optional<String> keys) implements Interest {
+        public Members() {
+            this(Optional.empty());
+        }
+    }
 
     /**
-     * The keys with a prefix at one member, and which generation of that member is shown.
+     * The keys with a prefix at one member, which generation of that member is shown, and its state.
      *
      * @param nodeId empty for this member
      */

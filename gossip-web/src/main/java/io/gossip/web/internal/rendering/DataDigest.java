@@ -59,6 +59,11 @@ public record DataDigest(long high, long low) {
         return new DataDigest(high + other.high, low + other.low);
     }
 
+    /** Returns the digest of this set without a subset. */
+    public DataDigest minus(DataDigest subset) {
+        return new DataDigest(high - subset.high, low - subset.low);
+    }
+
     /** Returns a weak tag, which cannot be mistaken for a position in the event stream. */
     public EntityTag tag() {
         return new EntityTag(

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * The entity tags in all lines of an {@code If-Match} or {@code If-None-Match} header (RFC 9110 §13.1). Date conditions
  * are ignored, because no resource has a modification date.
  *
- * @param tags the list elements as sent; one that is neither a tag nor {@code *} matches nothing
+ * @param tags the list elements, without the suffix of a compressing proxy; one that is neither a tag nor {@code *} matches nothing
  */
 public record EntityTagCondition(List<String> tags) {
     public static final String IF_MATCH = "If-Match";
@@ -27,6 +27,10 @@ public record EntityTagCondition(List<String> tags) {
             "; weak tags (W/\"...\") never match in If-Match, so use * or the strong tag of an entry";
     private static final String TAG = "(?:W/)?\"[^\"]*\"";
     private static final Pattern ELEMENT = Pattern.compile("\\s*(" + TAG + "|[^,]*)\\s*(?:,|$)");
+
+    /** Apache appends these to the tag of a response that it compresses, and leaves them in the conditions that it forwards. */
+    private static final List<String> CODINGS = List.of("-gzip\"", "-br\"");
+
     private static final EntityTagCondition ABSENT = new EntityTagCondition(List.of());
     private static final LastResult<List<String>, EntityTagCondition> PARSED =
             new LastResult<>(EntityTagCondition::parse);
@@ -43,11 +47,20 @@ public record EntityTagCondition(List<String> tags) {
             Matcher element = ELEMENT.matcher(line);
             for (int from = 0; from < line.length(); from = element.end()) {
                 element.region(from, line.length()).lookingAt(); // always matches, up to the next comma
-                tags.add(element.group(1).trim());
+                tags.add(withoutCoding(element.group(1).trim()));
             }
         }
         tags.removeIf(String::isEmpty);
         return new EntityTagCondition(List.copyOf(tags));
+    }
+
+    private static String withoutCoding(String tag) {
+        for (String suffix : CODINGS) {
+            if (tag.endsWith(suffix)) {
+                return tag.substring(0, tag.length() - suffix.length()) + '"';
+            }
+        }
+        return tag;
     }
 
     /**

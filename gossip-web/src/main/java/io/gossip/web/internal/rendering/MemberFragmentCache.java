@@ -4,11 +4,13 @@ package io.gossip.web.internal.rendering;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -17,25 +19,35 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches a rendered fragment per member. A member's snapshot is the same object until it changes, so the cache compares
- * by identity.
+ * by identity. It does not keep that snapshot, with all its keys, in the heap.
  *
  * <p><b>Threads:</b> thread-safe; concurrent callers block each other.
  */
 public final class MemberFragmentCache<T> {
-    private final Function<MemberPicture, T> renderer;
+    private final BiFunction<MemberPicture, @Nullable T, T> renderer;
     private final AtomicLong renderCount = new AtomicLong();
     private Map<NodeIdentity, Entry<T>> entries = new HashMap<>();
 
     public MemberFragmentCache(Function<MemberPicture, T> renderer) {
+        this((member, earlier) -> renderer.apply(member));
+    }
+
+    /** Creates a cache whose renderer also gets the member's previous fragment, or null. */
+    public MemberFragmentCache(BiFunction<MemberPicture, @Nullable T, T> renderer) {
         this.renderer = renderer;
     }
 
     /** Returns the fragments of all members in order, and evicts those of members that are no longer listed. */
-    public synchronized List<T> of(ClusterPicture picture) {
-        int size = picture.members().size();
+    public List<T> of(ClusterPicture picture) {
+        return of(picture.members());
+    }
+
+    /** Does the same for any list of members. */
+    public synchronized List<T> of(List<MemberPicture> members) {
+        int size = members.size();
         Map<NodeIdentity, Entry<T>> next = new HashMap<>(2 * size);
         List<T> fragments = new ArrayList<>(size);
-        for (MemberPicture member : picture.members()) {
+        for (MemberPicture member : members) {
             Entry<T> entry = entryOf(member);
             next.put(member.identity(), entry);
             fragments.add(entry.fragment());
@@ -57,15 +69,15 @@ public final class MemberFragmentCache<T> {
         return renderCount.get();
     }
 
-    @SuppressWarnings("ReferenceEquality") // comparing all keys would cost as much as rendering them
     private Entry<T> entryOf(MemberPicture member) {
         @Nullable Entry<T> known = entries.get(member.identity());
-        if (known != null && known.member() == member) {
+        if (known != null && known.member().refersTo(member)) {
             return known;
         }
         renderCount.incrementAndGet();
-        return new Entry<>(member, renderer.apply(member));
+        return new Entry<>(
+                new WeakReference<>(member), renderer.apply(member, known == null ? null : known.fragment()));
     }
 
-    private record Entry<T>(MemberPicture member, T fragment) {}
+    private record Entry<T>(WeakReference<MemberPicture> member, T fragment) {}
 }

@@ -68,6 +68,13 @@ public final class Utf8JsonWriter {
         json.writeString(wellFormed(value));
     }
 
+    /** Writes a field outside of an object, for {@link #elements}. */
+    public static void field(JsonGenerator json, String name, String value) {
+        json.writeString(wellFormed(name));
+        json.writeRaw(':');
+        json.writeString(wellFormed(value));
+    }
+
     // Text from other members can contain unpaired surrogates through JSON escapes. They cannot be encoded in UTF-8,
     // and one such string must not make the whole response fail.
     public static String wellFormed(String value) {

@@ -38,6 +38,7 @@ class IncrementalRenderingTest {
 
     private final Random random = new Random(RandomSeed.get());
     private final ChitchatStateRenderer states = new ChitchatStateRenderer();
+    private final MemberSummaryRenderer lists = new MemberSummaryRenderer();
     private ClusterPicture picture = pictureOf(List.of());
     private long version;
 
@@ -46,7 +47,8 @@ class IncrementalRenderingTest {
         JsonObject snapshot = pictureOf(List.of()).toJson();
         JsonObject member = snapshot.getJsonArray("members").getJsonObject(0);
         MemberSummaryRenderer renderer = new MemberSummaryRenderer();
-        var all = new MemberSummaryRenderer.Filter(Optional.empty(), Optional.empty(), Optional.empty());
+        var all = new MemberSummaryRenderer.Filter(
+                MemberSummaryRenderer.State.ALL, Optional.empty(), Optional.empty(), Optional.empty());
 
         var running = renderer.dataTag(all, ClusterPicture.fromJson(snapshot));
         member.put("paused", true);
@@ -75,6 +77,7 @@ class IncrementalRenderingTest {
             }
             assertThat(text(state())).contains("\"key_values\":" + expected.encode() + ",\"max_version\"");
             for (String prefix : PREFIXES) {
+                checkValues(prefix);
                 Optional<String> after = Optional.of(randomKey()).filter(key -> random.nextInt(3) == 0);
                 check(new KeyQuery(
                         prefix,
@@ -98,6 +101,24 @@ class IncrementalRenderingTest {
                 .containsExactly("brief", "missing");
     }
 
+    private void checkValues(String prefix) {
+        var filter = new MemberSummaryRenderer.Filter(
+                MemberSummaryRenderer.State.LIVE, Optional.empty(), Optional.empty(), Optional.of(prefix));
+        List<KeyMutation> matching = self().entries(prefix).stream()
+                .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, prefix.startsWith("gossip:")))
+                .map(entry -> FakeNode.entry(entry.key(), entry.value(), 1))
+                .toList();
+        JsonObject expected = new JsonObject();
+        matching.forEach(entry -> expected.put(entry.key(), entry.value()));
+
+        RenderedJsonDocument document = lists.list(filter, true).apply(picture);
+
+        assertThat(text(document)).as(prefix).endsWith(",\"values\":" + expected.encode() + "}]}");
+        assertThat(document.tag())
+                .as("the tag at a member with another history, other versions, and without the other entries")
+                .isEqualTo(new MemberSummaryRenderer().dataTag(filter, pictureOf(matching)));
+    }
+
     private void check(KeyQuery query) {
         List<KeyMutation> matching = self().entries(query.prefix()).stream()
                 .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, query.reserved()))
@@ -105,6 +126,7 @@ class IncrementalRenderingTest {
                 .toList();
         JsonObject expected = new JsonObject()
                 .put("node", JsonFieldCodec.identity(SELF))
+                .put("state", "live")
                 .put(
                         "keys",
                         new JsonArray(matching.stream()

@@ -39,6 +39,7 @@ class InterestTableTest {
             all.add(new Interest.Providers(service));
         }
         for (String prefix : List.of("", "a", "ab", "b")) {
+            all.add(new Interest.Members(Optional.of(prefix)));
             all.add(new Interest.Keys(Optional.empty(), prefix));
             all.add(new Interest.Keys(Optional.of("self"), prefix));
             all.add(new Interest.Keys(Optional.of("m0"), prefix));
@@ -89,18 +90,22 @@ class InterestTableTest {
         return switch (interest) {
             case Interest.Keys keys ->
                 view.member(keys.nodeId().orElse("self"))
-                        .map(member -> List.of(member.identity(), List.copyOf(member.entries(keys.prefix()))));
+                        .map(member ->
+                                List.of(member.identity(), member.state(), List.copyOf(member.entries(keys.prefix()))));
             case Interest.Offers offers -> offers.service().map(index::offers).orElseGet(index::offers);
             case Interest.Providers providers ->
                 view.owners(providers.service(), "key", 9).stream()
                         .map(owner -> List.of(
                                 owner, view.member(owner.member()).orElseThrow().zone()))
                         .toList();
-            case Interest.Anything _, Interest.Members _ ->
+            case Interest.Anything _ -> view.sequence();
+            case Interest.Members members ->
                 view.members().stream()
                         .map(member -> List.of(
                                 member.identity(),
                                 member.state(),
+                                view.isReady(member),
+                                members.keys().map(prefix -> List.copyOf(member.entries(prefix))),
                                 member.service(),
                                 List.copyOf(member.entries(ReservedKeys.PREFIX))))
                         .toList();
@@ -118,11 +123,14 @@ class InterestTableTest {
         assertThat(publish("ac", "v"))
                 .containsExactlyInAnyOrder(
                         new Interest.Anything(),
+                        new Interest.Members(Optional.of("")),
+                        new Interest.Members(Optional.of("a")),
                         new Interest.Keys(Optional.empty(), ""),
                         new Interest.Keys(Optional.empty(), "a"),
                         new Interest.Keys(Optional.of("self"), ""),
                         new Interest.Keys(Optional.of("self"), "a"));
         assertThat(publish(OfferKey.PREFIX + "s1/1", offer("s1")))
+                .filteredOn(poll -> !(poll instanceof Interest.Members(var keys) && keys.isPresent()))
                 .containsExactlyInAnyOrder(
                         new Interest.Anything(),
                         new Interest.Members(),
