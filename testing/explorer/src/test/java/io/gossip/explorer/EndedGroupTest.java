@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.consistent.ConsistentData;
 import io.gossip.consistent.GossipLock;
+import io.gossip.consistent.internal.group.RaftFailureMessages;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Connection;
 import io.gossip.junit.internal.simulation.Host;
@@ -147,6 +148,63 @@ class EndedGroupTest {
             restartTogether(fleet, restart);
 
             assertNewGroupWorks(fleet, held);
+        });
+    }
+
+    /** The operator reacts to the crash by giving the members directories, either at once or with a later update. */
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, STOP, true, 2",
+        "NONE, KILL, true, 012",
+        "NONE, STOP, false, 012",
+        "NONE, STOP, true, together",
+        "PLAIN_SEED, MOVE, false, 201",
+        "PLAIN_SEED, KILL, true, together",
+        "LITE, STOP, false, 021"
+    })
+    void directoriesThatAreAddedAfterTheCrashGetANewGroup(
+            Bystander bystander, Restart restart, boolean isAtOnce, String order) {
+        Fleet.run(SEED, fleet -> {
+            form(fleet, bystander, 3);
+            GossipLock held = hold(fleet);
+            fleet.data.subList(0, 2).forEach(Member::kill);
+            fleet.options.setConsistentDataDir(isAtOnce ? DurableCluster.DIRECTORY : null);
+            for (int i = 0; i < 2; i++) {
+                startAgain(fleet, i, Restart.KILL);
+                fleet.simulation.sleep(ofSeconds(15));
+            }
+            fleet.data.forEach(member -> fleet.simulation.await(member.ready()));
+            fleet.options.setConsistentDataDir(DurableCluster.DIRECTORY);
+
+            if (order.equals("together")) {
+                restartTogether(fleet, restart);
+            } else {
+                restartInTurn(fleet, restart, order);
+            }
+
+            assertNewGroupWorks(fleet, held);
+            long count = fleet.increment(fleet.data.get(0));
+            restartTogether(fleet, Restart.KILL);
+            fleet.data.forEach(member -> fleet.simulation.await(member.ready()));
+            assertThat(fleet.increment(fleet.data.get(0))).isEqualTo(count + 1);
+        });
+    }
+
+    @Test
+    void aDirectoryThatIsAddedAfterTheCrashKeepsWhatTheLastVoterRestarts() {
+        Fleet.run(SEED, fleet -> {
+            loseTwoVoters(fleet, Bystander.NONE);
+            fleet.options.setConsistentDataDir(DurableCluster.DIRECTORY);
+            restartInTurn(fleet, Restart.STOP, "01");
+            fleet.simulation.sleep(ofSeconds(30));
+            assertThat(fleet.group(fleet.data.get(0)).trouble()).contains(RaftFailureMessages.REMEDY);
+
+            fleet.at(fleet.data.get(2), vertx -> ConsistentData.of(vertx).restart(false));
+            fleet.simulation.sleep(ofSeconds(10));
+            restartTogether(fleet, Restart.KILL);
+
+            fleet.data.forEach(member -> fleet.simulation.await(member.ready()));
+            assertThat(fleet.increment(fleet.data.get(0))).isEqualTo(2);
         });
     }
 

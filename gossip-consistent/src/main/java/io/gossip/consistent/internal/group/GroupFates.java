@@ -95,6 +95,15 @@ public final class GroupFates {
         this.peers = peers;
     }
 
+    /** {@return whether a group has a roster, and no member is known to have it in a directory} */
+    public boolean isInMemory(@Nullable String group) {
+        if (group == null || lastRosters(group).isEmpty()) {
+            return false;
+        }
+        List<String> voters = voters(configurations(group));
+        return peers.stream().noneMatch(peer -> peer.isDurable && (peer.group().equals(group) || peer.isIn(voters)));
+    }
+
     /** {@return whether a group can never work again, and nobody is known to have its log} */
     public boolean hasEnded(String group) {
         return !peers.isEmpty() && ended.computeIfAbsent(group, this::decide);
@@ -135,13 +144,11 @@ public final class GroupFates {
 
     /** {@return the members that may have become voters of a group whose majority has ended; empty unless that end is known} */
     private Optional<List<String>> doubts(String group) {
-        List<List<String>> configurations = configurations(group);
-        List<String> voters = voters(configurations);
-        if (configurations.isEmpty()
-                || peers.stream()
-                        .anyMatch(peer -> peer.isDurable && (peer.group().equals(group) || peer.isIn(voters)))) {
+        if (!isInMemory(group)) {
             return Optional.empty();
         }
+        List<List<String>> configurations = configurations(group);
+        List<String> voters = voters(configurations);
         List<Peer> others = members(group)
                 .filter(peer -> !peer.isLite && !peer.process.hasEnded() && !peer.isIn(voters) && !isAbsent(peer))
                 .toList();

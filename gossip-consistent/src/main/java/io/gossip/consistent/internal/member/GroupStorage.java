@@ -183,6 +183,11 @@ public final class GroupStorage {
         return journal != null;
     }
 
+    /** {@return whether this member has a directory, and a group in it} */
+    public boolean keepsGroup() {
+        return journal != null && (requested != null || journal.group() != null);
+    }
+
     /** {@return whether an earlier process has voted with this directory, or has been a spare member beside a complete group} */
     boolean hasHistory() {
         return hasHistory;
@@ -245,7 +250,7 @@ public final class GroupStorage {
         }
     }
 
-    /** Drops the group of a member without a directory. */
+    /** Drops a group that is in no directory. */
     void forget() {
         requested = null;
         stored = null;
