@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * the same snapshot objects. A snapshot contains all members, including the local one.
  *
  * <p>A view can have any number of handlers. For each new snapshot, it first updates {@link #current()}. Then it calls
- * the publication or reset handlers, the member handlers, the key handlers and the change handlers, each kind in the
+ * the publication or reset handlers, the member handlers, the key handlers, the ready handlers and the change handlers, each kind in the
  * order of registration. An exception from a handler goes to the exception handler of the view's context, and does not
  * affect other handlers.
  *
@@ -34,6 +34,11 @@ import java.util.function.Predicate;
  * s, a warning shows where it waits, once for each handler. Move such work into a task with {@code runOnContext}.
  */
 public interface ClusterView {
+    /** {@return {@link #follow(Vertx, String)} for the member with the default address prefix} */
+    static Future<ClusterView> follow(Vertx vertx) {
+        return DefaultClusterView.follow(vertx, new GossipAddresses(GossipAddresses.DEFAULT_PREFIX));
+    }
+
     /**
      * Creates a view, and waits for the member if it has not started yet. The view lives until it is closed, or until
      * the verticle that created it is undeployed.
@@ -48,6 +53,28 @@ public interface ClusterView {
 
     /** {@return the latest snapshot} */
     ClusterPicture current();
+
+    /**
+     * Adds a handler for changes of the ready members and their keys, as {@link ReadyPublication} defines them. Its first publication
+     * adds the members that are ready now, and waits for one if there is none. After a {@linkplain #onReset reset}, it receives
+     * the difference as one publication.
+     *
+     * @param handler runs on the view's context, never during this call
+     * @return a registration that removes the handler when it is closed
+     */
+    default Registration onReady(Handler<? super ReadyPublication> handler) {
+        return onReady("", handler);
+    }
+
+    /**
+     * Like {@link #onReady(Handler)}, but ignores the changes of other keys. Changes of offers and pauses still count. The publications
+     * list every ready member, with all its keys.
+     *
+     * @param prefix the key prefix, which may be empty. Reserved keys match only if it begins with {@code gossip:}
+     * @param handler runs on the view's context, never during this call
+     * @return a registration that removes the handler when it is closed
+     */
+    Registration onReady(String prefix, Handler<? super ReadyPublication> handler);
 
     /**
      * Adds a handler that receives each publication in order, after the view has applied it. Publications that the view
@@ -90,10 +117,7 @@ public interface ClusterView {
      * <p>If the owner has ended and no other member passes on the rest of its keys, the missing ones get no event. The
      * confidential keys of the cluster manager are never reported.
      *
-     * <p>To build a table from these events, start with {@link #current()}. Store each key under the whole {@link
-     * KeyEvent#member()}, because a restarted member has the same node id, and remove it when {@link KeyEvent#isSet()}
-     * is false. Ignore the keys of members that are not live, and drop them when {@link #onMembers} reports the
-     * removal.
+     * <p>To keep a table of the members and their keys, use {@link #onReady(String, Handler)} instead.
      *
      * @param prefix the key prefix, which may be empty. Reserved keys match only if it begins with {@code gossip:}
      * @param handler runs on the view's context, and receives each key without the prefix

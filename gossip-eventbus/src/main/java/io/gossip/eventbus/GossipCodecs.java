@@ -15,6 +15,7 @@ public final class GossipCodecs {
     private static final List<Entry<?>> ENTRIES = List.of(
             new Entry<>(MembersPublication.class, "members", MembersPublication::toJson, MembersPublication::fromJson),
             new Entry<>(KeysPublication.class, "keys", KeysPublication::toJson, KeysPublication::fromJson),
+            new Entry<>(ReadyPublication.class, "ready", ReadyPublication::toJson, GossipCodecs::neverFromJson),
             new Entry<>(ClusterPicture.class, "snapshot", ClusterPicture::toJson, ClusterPicture::fromJson),
             new Entry<>(MemberList.class, "member-list", MemberList::toJson, MemberList::fromJson),
             new Entry<>(KeyList.class, "key-list", KeyList::toJson, KeyList::fromJson),
@@ -85,10 +86,11 @@ public final class GossipCodecs {
         }
     }
 
-    // Messages of this type never leave the Vert.x instance, so they are never decoded.
+    // Messages of these types never leave the Vert.x instance, so they are never decoded.
     @SuppressWarnings("TypeParameterUnusedInFormals")
     private static <T> T neverFromJson(JsonObject json) {
-        throw new UnsupportedOperationException("a NodeStatus cannot be received from another Vert.x instance;"
-                + " send its toJson() instead, or deliver it with DeliveryOptions.setLocalOnly(true)");
+        throw new UnsupportedOperationException(
+                "a NodeStatus or ReadyPublication cannot be received from another Vert.x instance;"
+                        + " send its toJson() instead, or deliver it with DeliveryOptions.setLocalOnly(true)");
     }
 }

@@ -16,8 +16,11 @@ import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.eventbus.internal.snapshot.OfferStamp;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -232,6 +235,23 @@ public final class MemberPicture {
      */
     public List<KeyMutation> entries(String prefix) {
         return keys.entries(prefix);
+    }
+
+    /**
+     * Reads the values of the keys with a prefix, without deleted keys. Each call copies them.
+     *
+     * @param prefix the key prefix, which may be empty. Reserved keys match only if it begins with {@code gossip:}
+     * @return an unmodifiable map of the whole keys, in their UTF-8 order
+     */
+    public Map<String, String> values(String prefix) {
+        boolean reserved = ReservedKeys.isReserved(prefix);
+        Map<String, String> values = new LinkedHashMap<>();
+        for (KeyMutation entry : entries(prefix)) {
+            if (ImmutableMemberEntryTable.isVisible(entry, reserved)) {
+                values.put(entry.key(), entry.value());
+            }
+        }
+        return Collections.unmodifiableMap(values);
     }
 
     /** {@return the number of keys, without tombstones and reserved keys} */

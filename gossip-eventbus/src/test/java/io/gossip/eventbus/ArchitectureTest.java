@@ -52,6 +52,7 @@ class ArchitectureTest {
             Set.of("MemberPicture"),
             Set.of("internal.index"),
             Set.of("ClusterPicture", "internal.picture"),
+            Set.of("ReadyPublication"),
             Set.of("GossipCodecs", "GossipService"),
             Set.of("internal.inprocess"),
             Set.of("ClusterView", "GossipOptions"),

@@ -3,6 +3,7 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.core.internal.table.Copy;
 import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.eventbus.internal.inprocess.LocalMemberRegistryEntry;
@@ -29,7 +30,8 @@ final class ScriptedNode implements AutoCloseable {
 
     private void start() {
         claim = VertxLocalMemberRegistry.claim(vertx, GOSSIP, 1);
-        snapshots = new InProcessSnapshotPublisher(vertx, GOSSIP, member -> false, picture -> picture, update -> {});
+        snapshots =
+                new InProcessSnapshotPublisher(vertx, GOSSIP, member -> Copy.WHOLE, picture -> picture, update -> {});
         claim.register(new LocalMemberRegistryEntry(snapshots, null, null, null));
         snapshots.reset(actual);
     }

@@ -3,6 +3,7 @@ package io.gossip.eventbus.internal.inprocess;
 
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
+import io.gossip.eventbus.ReadyPublication;
 
 /**
  * The local event bus addresses of one {@code GossipVerticle}.
@@ -41,6 +42,16 @@ public record GossipAddresses(String prefix) {
     /** {@return the address of each {@link KeysPublication}, by default {@code gossip.keys}} */
     public String keys() {
         return prefix + ".keys";
+    }
+
+    /** {@return the address of each {@link ReadyPublication}, by default {@code gossip.ready}} */
+    public String ready() {
+        return prefix + ".ready";
+    }
+
+    /** {@return the address of each {@link ReadyPublication} as JSON, by default {@code gossip.ready.json}} */
+    public String readyJson() {
+        return ready() + ".json";
     }
 
     /** {@return the address for requests, by default {@code gossip.service}} */

@@ -4,6 +4,10 @@ package io.gossip.eventbus.internal.inprocess;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
+import io.gossip.eventbus.MemberPicture;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -14,20 +18,42 @@ import org.jspecify.annotations.Nullable;
  * @param picture the new snapshot
  * @param publication the publication that led to it, or null if it does not follow from the previous snapshot
  * @param refilling the members whose keys may still be on their way after a reset. An update without a new snapshot removes some
+ * @param unsettled the live members whose keys in the snapshot may be incomplete. One that has been ready ever since its keys were
+ *     complete has its picture with those keys. An update without a new snapshot removes some
  */
 @SuppressWarnings("ReferenceEquality") // each run of the verticle has its own member
 public record SnapshotUpdate(
-        Object member, ClusterPicture picture, @Nullable ClusterPublication publication, Set<NodeIdentity> refilling) {
+        Object member,
+        ClusterPicture picture,
+        @Nullable ClusterPublication publication,
+        Set<NodeIdentity> refilling,
+        Map<NodeIdentity, Optional<MemberPicture>> unsettled) {
+    /** Returns the members that a {@link io.gossip.eventbus.ReadyPublication} lists, in identity order. */
+    public List<MemberPicture> ready() {
+        return picture.members().stream()
+                .filter(MemberPicture::isLive)
+                .flatMap(member -> ready(member.identity()).stream())
+                .toList();
+    }
+
+    /** Returns one of the {@link #ready()} members. */
+    public Optional<MemberPicture> ready(NodeIdentity identity) {
+        return picture.member(identity.nodeId())
+                .filter(latest -> latest.identity().equals(identity))
+                .flatMap(member -> unsettled.getOrDefault(identity, Optional.of(member)))
+                .filter(picture::isReady);
+    }
+
     /** Returns whether a reader that has seen the given update already has this state or a later one. */
     public boolean isCoveredBy(SnapshotUpdate seen) {
         return member == seen.member && picture.sequence() <= seen.picture.sequence();
     }
 
-    /** Returns whether this update has the same snapshot as the given one, and only reports that refills have ended. */
-    public boolean endsRefillsOf(SnapshotUpdate seen) {
+    /** Returns whether this update has the same snapshot as the given one, and only reports that keys have arrived. */
+    public boolean endsTransfersOf(SnapshotUpdate seen) {
         return member == seen.member
                 && picture.sequence() == seen.picture.sequence()
-                && refilling.size() < seen.refilling.size();
+                && refilling.size() + unsettled.size() < seen.refilling.size() + seen.unsettled.size();
     }
 
     /** Returns whether this update directly follows the given one, with no publication missed. */

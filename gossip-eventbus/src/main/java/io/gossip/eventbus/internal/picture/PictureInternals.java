@@ -9,6 +9,7 @@ import io.gossip.eventbus.internal.snapshot.OfferStamp;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class PictureInternals {
             Function<ClusterPicture, ProviderIndex> index,
             ToLongFunction<ClusterPicture> epoch,
             BiFunction<ClusterPicture, ClusterAccess, ClusterPicture> refresh,
+            BinaryOperator<MemberPicture> withPauseOf,
             Function<MemberPicture, OfferStamp> stamp) {}
 
     private static volatile @Nullable Accessors installed;
@@ -52,6 +54,11 @@ public final class PictureInternals {
     /** {@return the latest snapshot of a node with the heartbeats and seed addresses of its engine} It copies no keys. */
     public static ClusterPicture refreshed(ClusterPicture latest, ClusterAccess access) {
         return accessors().refresh().apply(latest, access);
+    }
+
+    /** {@return a member with the pause that it has in a later snapshot} */
+    public static MemberPicture withPauseOf(MemberPicture member, MemberPicture later) {
+        return accessors().withPauseOf().apply(member, later);
     }
 
     /** {@return the cached result of {@link ProviderIndex#namesOf}} */

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+package io.gossip.eventbus.internal.publication;
+
+import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.ReadyPublication;
+import io.gossip.eventbus.internal.inprocess.Footprint;
+import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
+import io.gossip.eventbus.internal.inprocess.ReadyTracker;
+import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
+import io.gossip.eventbus.internal.vertx.BusAddresses;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.node.Mailbox;
+import io.gossip.transport.internal.vertx.PerVertx;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes the changes of the ready members to one address, for one run of the verticle.
+ *
+ * <p>While the address has no consumer, it only remembers the latest update, from which the next difference starts. The differences are
+ * computed by the executor. If that falls behind, it skips updates, and the next publication covers them.
+ *
+ * <p><b>Threads:</b> updates arrive on the node's context, and the executor must run one task at a time.
+ */
+public final class ReadyPublisher implements Consumer<SnapshotUpdate> {
+    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(ReadyPublisher.class);
+
+    /** An update, and the last earlier one that had no consumer. */
+    private record Step(SnapshotUpdate update, @Nullable SnapshotUpdate unheard) {}
+
+    /** The members that the consumers of an address know. Consumers can outlive the verticle. */
+    private static final class Published {
+        volatile List<MemberPicture> members = List.of();
+    }
+
+    private final Vertx vertx;
+    private final String address;
+    private final Function<ReadyPublication, Object> encode;
+    private final Predicate<String> hasConsumer;
+    private final Published published;
+    private final Mailbox<Step> mailbox;
+    private @Nullable SnapshotUpdate unheard;
+
+    // Confined to the executor.
+    private final ReadyTracker tracker = new ReadyTracker("");
+    private @Nullable Step last;
+
+    public ReadyPublisher(Vertx vertx, String address, Executor executor, Function<ReadyPublication, Object> encode) {
+        this.vertx = vertx;
+        this.address = address;
+        this.encode = encode;
+        hasConsumer = BusAddresses.withConsumers(vertx.eventBus());
+        published = PerVertx.get(vertx, "members at " + address, Published.class, Published::new);
+        mailbox = new Mailbox<>(
+                executor, this::read, step -> address, Footprint.MAX_BYTES, step -> Footprint.of(step.update()));
+    }
+
+    @Override
+    public void accept(SnapshotUpdate update) {
+        if (hasConsumer.test(address)) {
+            mailbox.add(new Step(update, unheard));
+        } else {
+            unheard = update;
+            published.members = List.of();
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the same update, not an equal one
+    private void read(Step step) {
+        Step before = last;
+        last = step;
+        SnapshotUpdate skipped = step.unheard();
+        if (skipped != null && (before == null || skipped != before.unheard())) {
+            tracker.advance(skipped);
+        }
+        Optional<ReadyPublication> change = tracker.advance(step.update());
+        if (before == null && skipped == null && !published.members.isEmpty()) {
+            List<MemberPicture> all = step.update().ready();
+            publish(new ReadyPublication(step.update().picture().clusterId(), all, List.of(), published.members, all));
+        } else {
+            change.ifPresent(this::publish);
+        }
+        published.members = tracker.members();
+    }
+
+    private void publish(ReadyPublication change) {
+        try {
+            vertx.eventBus().publish(address, encode.apply(change), LocalDeliveryOptionsFactory.options());
+        } catch (RuntimeException failure) {
+            LOGGER.log(
+                    System.Logger.Level.ERROR,
+                    "Could not send a publication to " + address + ", so its subscribers have missed a change."
+                            + " Check the exception for a failing event bus interceptor; no action is needed during shutdown",
+                    failure);
+        }
+    }
+}
