@@ -10,6 +10,7 @@ import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.option.ApplicationSettings;
 import io.gossip.transport.internal.option.IgnoredSettings;
 import io.gossip.transport.internal.option.NodeOptionTable;
+import io.gossip.transport.internal.option.NodeSettings;
 import io.gossip.transport.internal.option.RemovedOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -131,6 +132,7 @@ class RemovedKeysTest {
     }
 
     private List<String> warnings(GossipNodeOptions options) {
-        return new IgnoredSettings(NodeOptionTable.OPTIONS, options.values, Scope.CLUSTER_MANAGER, process).warnings();
+        return new IgnoredSettings(NodeOptionTable.OPTIONS, NodeSettings.of(options), Scope.CLUSTER_MANAGER, process)
+                .warnings();
     }
 }

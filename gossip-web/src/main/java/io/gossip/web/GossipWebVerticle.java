@@ -10,6 +10,7 @@ import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.option.DeploymentSettings;
 import io.gossip.web.internal.monitoring.TextMeterRegistry;
 import io.gossip.web.internal.openapi.WriteSchemaConstraints;
 import io.gossip.web.internal.security.HttpExposure;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +71,8 @@ public class GossipWebVerticle extends VerticleBase {
     private @Nullable HttpServer server;
     private volatile @Nullable GossipWebOptions currentOptions; // replaced, never modified
     private @Nullable ProcessAccess access;
-    private @Nullable HttpSettings demanded; // the protections that the options must keep
+    private DeploymentSettings deployment = DeploymentSettings.NONE;
+    private List<HttpSettings> demanded = List.of(); // the protections that the options must keep
     private WebSecurityOptions enforced = new WebSecurityOptions();
     private @Nullable WebHttpServer listener;
     private @Nullable SparePortAnnouncement sparePort;
@@ -82,7 +85,14 @@ public class GossipWebVerticle extends VerticleBase {
 
     /**
      * Creates a verticle with the HTTP settings of this process, as with {@link GossipWebOptions#ofProcess()}. It reads them when it
-     * starts, on a worker thread. The fields of a deployment configuration override them. A configuration that is the
+     * starts, on a worker thread.
+     *
+     * <p>An object {@code gossip} in the deployment configuration holds further settings, as in
+     * {@code {"gossip": {"read-token-file": "tokens"}}}, and the other keys are then ignored. They override those of the process, but
+     * beyond the loopback they must not drop one of its protections. Beside a cluster manager, a setting of the member that differs
+     * from the manager's fails the deployment.
+     *
+     * <p>A configuration without that object holds fields of {@link GossipWebOptions}, which override the settings. One that is the
      * {@linkplain GossipWebOptions#toJson complete JSON form} of some options stands for those options instead.
      *
      * <p>Unless the verticle is given a {@link #meterRegistry}, {@code /metrics} has the meters of the member, of its calls and of
@@ -190,6 +200,14 @@ public class GossipWebVerticle extends VerticleBase {
      */
     @Override
     public Future<?> start() {
+        DeploymentSettings named =
+                DeploymentSettings.in(config(), Environment.of(vertx).settings());
+        if (named != null) {
+            deployment = named;
+            return Workers.IO
+                    .call(vertx, () -> DeploymentConfig.options(vertx, named, givenOptions))
+                    .compose(this::startWith);
+        }
         if (givenOptions != null) {
             return startWith(givenOptions);
         }
@@ -201,7 +219,7 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private Future<?> readSettings(GossipWebOptions options) {
-        demanded = options.settings;
+        demanded = Stream.ofNullable(options.settings).toList();
         boolean hasOnlyVariables =
                 options.settings == null && !(this instanceof OwnSettings) && ProcessAccess.hasVariables(vertx);
         HttpSettings settings = hasOnlyVariables ? HttpSettings.none() : options.settings;
@@ -224,13 +242,14 @@ public class GossipWebVerticle extends VerticleBase {
         HttpSettings settings = options.settings;
         return Workers.IO
                 .call(vertx, () -> {
-                    Optional<HttpSettings> named = HttpSettings.namedBy(process);
-                    if (named.isPresent() && settings != null) {
-                        exposure.requireSettings(named.get().tokenFilesReplacedBy(settings), DROPPED_REMEDY);
+                    List<HttpSettings> named = HttpSettings.namedBy(process, deployment);
+                    if (settings != null) {
+                        named.forEach(
+                                one -> exposure.requireSettings(one.tokenFilesReplacedBy(settings), DROPPED_REMEDY));
                     }
                     return named;
                 })
-                .map(named -> demanded = named.orElse(settings));
+                .map(named -> demanded = named.isEmpty() ? demanded : named);
     }
 
     private Future<?> startChecked(GossipWebOptions options) {
@@ -260,7 +279,10 @@ public class GossipWebVerticle extends VerticleBase {
     }
 
     private List<String> dropped(GossipWebOptions options) {
-        return demanded == null ? List.of() : demanded.droppedBy(options);
+        return demanded.stream()
+                .flatMap(settings -> settings.droppedBy(options).stream())
+                .distinct()
+                .toList();
     }
 
     private Future<?> start(GossipWebOptions options) {

@@ -48,18 +48,23 @@ class LauncherIT {
         Path options = Files.writeString(
                 directory.resolve("vertx.json"),
                 "{\"metricsOptions\": {\"enabled\": true, \"prometheusOptions\": {\"enabled\": true}}}");
+        JsonObject settings = JsonObject.of(
+                "cluster-id",
+                "orders",
+                "listen-addr",
+                "127.0.0.1:" + apiPort,
+                "seed",
+                view.current().self().gossipAddress().toString());
 
         try (Program program = new Program(
-                "-Dgossip.cluster-id=orders",
                 "-Dgossip.node-id=launched",
-                "-Dgossip.listen-addr=127.0.0.1:" + apiPort,
-                "-Dgossip.seed=" + view.current().self().gossipAddress(),
                 LAUNCHER,
                 MAIN,
                 "--options",
                 options.toString(),
                 "--conf",
-                JsonObject.of("host", "127.0.0.1", "port", port).encode())) {
+                JsonObject.of("host", "127.0.0.1", "port", port, "gossip", settings)
+                        .encode())) {
             program.awaitLine("\\{.*\"live_nodes\":.*node_id.*node_id.*");
             Waiting.result(view.await(picture -> picture.providers("orders").size() == 1, Program.TIMEOUT));
             assertThat(Program.get("http://127.0.0.1:" + port + "/orders/7")).isEqualTo("{\"id\":\"7\"}");

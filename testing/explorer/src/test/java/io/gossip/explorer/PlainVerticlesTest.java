@@ -118,6 +118,76 @@ class PlainVerticlesTest {
     }
 
     @Test
+    void theObjectGossipOverridesTheProcessAndOnlyWhatIsIgnoredCausesAWarning() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, false);
+            GossipVerticle member = new GossipVerticle();
+            GossipWebVerticle web = new GossipWebVerticle();
+            JsonObject config = new JsonObject("""
+                    {"port": 8080, "node": "orders-1",
+                     "gossip": {"node-id": "till", "ready-timeout": "7000ms", "max-connections": 9, "bus-port": 7290}}""");
+
+            app.deploy(member, config);
+            app.deploy(web, config);
+            simulation.sleep(Duration.ofSeconds(35));
+
+            assertThat(member.node().self().nodeId()).isEqualTo("till");
+            assertThat(web.actualPort()).isEqualTo(WEB);
+            assertThat(web.options().getSecurity().getMaxConnections()).isEqualTo(9);
+            assertThat(simulation.timeline().toString().lines().filter(line -> line.contains("ignores")))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("ignores GOSSIP_NODE_ID, because gossip.node-id"),
+                            line -> assertThat(line).contains("gossip.bus-port", "not a cluster manager"));
+        });
+    }
+
+    @Test
+    void aMemberWarnsOfHttpSettingsThatTheWebVerticleWasNotGiven() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, false);
+
+            app.deploy(new GossipVerticle(), JsonObject.of("gossip", JsonObject.of("health-needs-token", true)));
+            app.deploy(new GossipWebVerticle());
+            simulation.sleep(Duration.ofSeconds(35));
+
+            assertThat(simulation.timeline().toString()).contains("ignores gossip.health-needs-token");
+        });
+    }
+
+    @Test
+    void besideAManagerTheObjectGossipStartsNoMemberAndMustAgreeWithItsNode() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, true);
+            for (JsonObject differing : List.of(
+                    JsonObject.of("node-id", "till"),
+                    JsonObject.of("seed", "other.test:7280"),
+                    JsonObject.of("secret-file", "secrets"),
+                    JsonObject.of("admin-read-token-file", "tokens"))) {
+                DeploymentOptions options = new DeploymentOptions().setConfig(JsonObject.of("gossip", differing));
+                for (Deployable verticle : List.of(new GossipVerticle(), new GossipWebVerticle())) {
+                    Future<String> deployed = app.process().call(vertx -> vertx.deployVerticle(verticle, options));
+                    simulation.await(deployed::isComplete);
+                    assertThat(deployed.cause())
+                            .isInstanceOf(IllegalArgumentException.class)
+                            .hasMessageContainingAll(
+                                    differing.fieldNames().iterator().next(), "running member");
+                }
+            }
+            GossipVerticle member = new GossipVerticle();
+            JsonObject same = JsonObject.of(
+                    "gossip",
+                    JsonObject.of(
+                            "node-id", "shop", "gossip-interval", "1s", "ready-timeout", "7s", "max-connections", 9));
+
+            app.deploy(member, same);
+            app.deploy(new GossipWebVerticle(), same);
+
+            assertThat(member.node()).isSameAs(app.process().node());
+            assertThat(simulation.timeline().toString()).doesNotContain("ignores");
+        });
+    }
+
+    @Test
     void aSecondMemberDoesNotTakeTheSettingsOfTheClusterManager() {
         Simulation.run(1, simulation -> {
             App app = App.start(simulation, true);

@@ -10,7 +10,6 @@ import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.internal.environment.Environment;
 import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
-import io.gossip.transport.internal.option.ApplicationSettings;
 import io.gossip.transport.internal.option.IgnoredSettings;
 import io.gossip.transport.internal.option.NodeSettings;
 import io.gossip.transport.internal.vertx.UnsharedAddress;
@@ -45,10 +44,10 @@ public final class SecretRule {
      * A server of the member that other machines can reach.
      *
      * @param where names it, as the beginning of an error
-     * @param settings what the process had set when the server started
+     * @param baselines what the process and the deployment had set when the server started
      * @param hasSecretVariable whether the process has {@code GOSSIP_SECRET}
      */
-    private record Exposure(String where, List<RawSetting> settings, boolean hasSecretVariable) {}
+    private record Exposure(String where, List<List<RawSetting>> baselines, boolean hasSecretVariable) {}
 
     /** The first such server; null while there is none. Further ones need no check. */
     private volatile @Nullable Exposure exposure;
@@ -83,9 +82,9 @@ public final class SecretRule {
         return isExposed(host)
                 .compose(isExposed -> !isExposed
                         ? Future.succeededFuture()
-                        : readSettings(options, where).map(settings -> {
+                        : readSettings(options, where).map(baselines -> {
                             Exposure wanted = new Exposure(
-                                    where, settings, NodeSettings.of(options).hasSecretVariable());
+                                    where, baselines, NodeSettings.of(options).hasSecretVariable());
                             requireStrictEnough(wanted, options.getPlain());
                             missingSecret(options, where).ifPresent(error -> {
                                 throw new IllegalArgumentException(error);
@@ -115,30 +114,37 @@ public final class SecretRule {
         }
     }
 
-    /** {@return the process's {@code secret-file} and {@code plain}} Fails unless the options use that file. */
-    private Future<List<RawSetting>> readSettings(GossipNodeOptions options, String where) {
+    /** {@return the baselines of {@code secret-file} and {@code plain}} Fails unless the options use that file. */
+    private Future<List<List<RawSetting>>> readSettings(GossipNodeOptions options, String where) {
         ProcessSettings process = Environment.of(vertx).settings();
-        if (!IgnoredSettings.mayExist(process)) {
-            return Future.succeededFuture(List.of());
+        NodeSettings node = NodeSettings.of(options);
+        if (!IgnoredSettings.mayExist(process, node)) {
+            return Future.succeededFuture(List.of(List.of()));
         }
         return Workers.IO.call(vertx, () -> {
-            List<RawSetting> settings = ApplicationSettings.of(process).protections(Set.of(SECRET_FILE, PLAIN));
-            RawSetting secret = find(settings, SECRET_FILE);
-            if (secret != null && !secret.namesFile(options.getSecretFile())) {
-                throw overridden(where, "do not use the secret of", name(secret));
+            List<List<RawSetting>> baselines = node.deployment().baselines(process, Set.of(SECRET_FILE, PLAIN));
+            for (List<RawSetting> settings : baselines) {
+                RawSetting secret = find(settings, SECRET_FILE);
+                if (secret != null && !secret.namesFile(options.getSecretFile())) {
+                    throw overridden(where, "do not use the secret of", name(secret));
+                }
             }
-            return settings;
+            return baselines;
         });
     }
 
     private void requireStrictEnough(Exposure server, PlainDatagrams wanted) {
-        RawSetting plain = find(server.settings(), PLAIN);
-        RawSetting setting = plain != null ? plain : find(server.settings(), SECRET_FILE);
+        server.baselines().forEach(settings -> requireStrictEnough(server, settings, wanted));
+    }
+
+    private void requireStrictEnough(Exposure server, List<RawSetting> settings, PlainDatagrams wanted) {
+        RawSetting plain = find(settings, PLAIN);
+        RawSetting setting = plain != null ? plain : find(settings, SECRET_FILE);
         // The program passes its flags as options, and those are the operator's too.
         boolean isOfVariable =
                 server.hasSecretVariable() && !Environment.of(vertx).settings().isClaimed();
         if ((setting != null || isOfVariable)
-                && isWeaker(wanted, new GossipNodeOptions(RawSetting.jsonOf(server.settings(), table)).getPlain())) {
+                && isWeaker(wanted, new GossipNodeOptions(RawSetting.jsonOf(settings, table)).getPlain())) {
             throw overridden(
                     server.where(),
                     "set plain=" + wanted.word() + ", and so weaken",

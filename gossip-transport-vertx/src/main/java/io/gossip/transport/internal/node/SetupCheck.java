@@ -47,12 +47,12 @@ final class SetupCheck {
                     + " pods and forms a cluster of its own. Set seed (GOSSIP_SEED) to the name and port of a headless"
                     + " Service, such as shop-members:7280");
         }
-        if (!IgnoredSettings.mayExist(process)) {
+        if (!IgnoredSettings.mayExist(process, NodeSettings.of(options))) {
             return Future.succeededFuture(warnings);
         }
         Scope scope = isClusterManager ? Scope.CLUSTER_MANAGER : Scope.VERTICLE;
-        IgnoredSettings settings = new IgnoredSettings(
-                NodeOptionTable.OPTIONS, NodeSettings.of(options).values(), scope, process);
+        IgnoredSettings settings =
+                new IgnoredSettings(NodeOptionTable.OPTIONS, NodeSettings.of(options), scope, process);
         return Workers.IO.call(context.vertxContext(), settings::warnings).map(ignored -> {
             warnings.addAll(0, ignored); // they may explain the others
             if (settings.hasHttpSettings() && (isClusterManager || process.expectsHttp())) {
@@ -73,9 +73,8 @@ final class SetupCheck {
         }
     }
 
-    /** Uses a logger of its own, which the manual names, so that these warnings can be turned off alone. */
     static void log(String warning) {
-        VertxAwareLoggerFactory.named("io.gossip.transport.SetupCheck").log(Level.WARNING, warning);
+        VertxAwareLoggerFactory.named(IgnoredSettings.LOGGER).log(Level.WARNING, warning);
     }
 
     /** A node on a random port does not count, because that is how tests run, and builds often run in pods. */

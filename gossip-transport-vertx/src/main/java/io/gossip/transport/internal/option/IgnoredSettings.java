@@ -28,31 +28,38 @@ import java.util.stream.Stream;
  * reported causes no warning. Warnings contain names and never values, which may be secrets.
  */
 public final class IgnoredSettings {
+    /** The logger of these warnings, which the manual names, so that they can be turned off alone. */
+    public static final String LOGGER = "io.gossip.transport.SetupCheck";
+
     private final OptionTable table;
     private final OptionValueStore used;
     private final Scope scope;
     private final ProcessSettings process;
+    private final DeploymentSettings deployment;
     private volatile List<RawSetting> httpSettings = List.of();
 
     /** Creates the check for a node with the given values, which are not copied. */
-    public IgnoredSettings(OptionTable table, OptionValueStore used, Scope scope, ProcessSettings process) {
+    public IgnoredSettings(OptionTable table, NodeSettings node, Scope scope, ProcessSettings process) {
         this.table = table;
-        this.used = used;
+        this.used = node.values();
+        this.deployment = node.deployment();
         this.scope = scope;
         this.process = process;
     }
 
-    /** {@return whether the process has anything to check} Does not block. */
-    public static boolean mayExist(ProcessSettings process) {
+    /** {@return whether the process or the node's deployment has anything to check} Does not block. */
+    public static boolean mayExist(ProcessSettings process, NodeSettings node) {
         return !process.isClaimed()
-                && (process.variables().keySet().stream().anyMatch(name -> name.startsWith(ConfigKey.VARIABLE_PREFIX))
+                && (!node.deployment().isEmpty()
+                        || process.variables().keySet().stream()
+                                .anyMatch(name -> name.startsWith(ConfigKey.VARIABLE_PREFIX))
                         || process.properties().stringPropertyNames().stream()
                                 .anyMatch(name -> name.startsWith(ConfigKey.PROPERTY_PREFIX)));
     }
 
     /** {@return the warnings that no node of the process has given yet} Blocks if a settings file is named. */
     public List<String> warnings() {
-        ApplicationSettings found = ApplicationSettings.of(process);
+        ApplicationSettings found = deployment.over(ApplicationSettings.of(process));
         List<RawSetting> ofNode = found.settings(ApplicationSettings::isOfNode);
         List<String> overridden = new ArrayList<>();
         List<String> outOfScope = new ArrayList<>();
@@ -120,7 +127,9 @@ public final class IgnoredSettings {
         if (!ofWeb.isEmpty()) {
             sentences.add("This member ignores " + list(ofWeb)
                     + ", because the application has not called GossipWebOptions.ofProcess(). To use the HTTP settings of"
-                    + " the process, deploy new GossipWebVerticle(), or pass it that result. Otherwise, remove them");
+                    + " the process, deploy new GossipWebVerticle(), or pass it that result."
+                    + (deployment.isEmpty() ? "" : " Give it the member's deployment configuration too.")
+                    + " Otherwise, remove them");
         }
         if (!ofVerticle.isEmpty()) {
             sentences.add("This member ignores " + list(ofVerticle)

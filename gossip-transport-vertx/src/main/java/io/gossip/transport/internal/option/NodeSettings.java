@@ -36,6 +36,7 @@ public final class NodeSettings {
     private final OptionValueStore values;
     private @Nullable List<String> chosenAddresses;
     private boolean hasSecretVariable;
+    private DeploymentSettings deployment = DeploymentSettings.NONE;
 
     /** Creates settings in which nothing is set. */
     public NodeSettings() {
@@ -47,6 +48,7 @@ public final class NodeSettings {
         values = new OptionValueStore(other.values);
         chosenAddresses = other.chosenAddresses;
         hasSecretVariable = other.hasSecretVariable;
+        deployment = other.deployment;
     }
 
     /** {@return the settings behind these options, which change with them} */
@@ -79,6 +81,15 @@ public final class NodeSettings {
 
     public void setSecretVariable(boolean isSet) {
         hasSecretVariable = isSet;
+    }
+
+    /** {@return the settings in the deployment configuration of the node's verticle} The node checks its options against them. */
+    public DeploymentSettings deployment() {
+        return deployment;
+    }
+
+    public void setDeployment(DeploymentSettings value) {
+        deployment = value;
     }
 
     /** {@return whether the member has a secret, from a file or from the variable} */
