@@ -25,6 +25,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.tracing.TracingPolicy;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -130,6 +131,8 @@ final class WebHttpServer {
 
     private static HttpServerOptions limits() {
         return new HttpServerOptions()
+                .setTracingPolicy(TracingPolicy.IGNORE)
+                .setMetricsName("gossip")
                 .setMaxInitialLineLength(MAX_INITIAL_LINE_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
                 .setMaxFormAttributeSize(RequestBodyReader.MAX_BYTES) // Netty parses forms before the router does

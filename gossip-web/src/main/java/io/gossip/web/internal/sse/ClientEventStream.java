@@ -7,8 +7,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,10 @@ final class ClientEventStream {
     private static final Buffer KEEP_ALIVE = Buffer.buffer(":\n\n");
     static final String TOO_SLOW =
             "the client is too slow: its next event is no longer buffered; reconnect, and read faster or raise event-log-bytes";
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final HttpServerResponse response;
+    private final LongSupplier nanoTime;
     private final PerResponseWriteThrottle throttle;
     private final SharedEventRingBuffer log;
     private final LongConsumer requestFrames;
@@ -31,12 +35,14 @@ final class ClientEventStream {
     private Iterator<Buffer> remaining = Collections.emptyIterator();
     private long next; // the sequence number of the next event to write
     private @Nullable String resetReason;
+    private long writtenNanos;
     private boolean ended;
 
     /**
      * Creates a stream that continues after a sequence number.
      *
      * @param vertx provides the timers
+     * @param nanoTime the clock
      * @param response the response, whose headers are already set
      * @param log the source of the events
      * @param after the sequence number of the last event that the client has
@@ -45,11 +51,13 @@ final class ClientEventStream {
      */
     ClientEventStream(
             Vertx vertx,
+            LongSupplier nanoTime,
             HttpServerResponse response,
             SharedEventRingBuffer log,
             long after,
             LongConsumer requestFrames,
             Consumer<ClientEventStream> onEnd) {
+        this.nanoTime = nanoTime;
         this.response = response;
         throttle = new PerResponseWriteThrottle(vertx, response, this::write);
         this.log = log;
@@ -78,15 +86,25 @@ final class ClientEventStream {
     /** Writes the available events until the queue is full. */
     void write() {
         while (!ended && throttle.isWritable() && (remaining.hasNext() || hasNext())) {
-            throttle.write(remaining.next());
+            send(remaining.next());
         }
     }
 
     /** Writes a comment to keep the connection alive. */
     void sendKeepAlive() {
         if (!ended && !remaining.hasNext() && throttle.isWritable()) {
-            throttle.write(KEEP_ALIVE);
+            send(KEEP_ALIVE);
         }
+    }
+
+    private void send(Buffer bytes) {
+        writtenNanos = nanoTime.getAsLong();
+        throttle.write(bytes);
+    }
+
+    /** Returns whether the queue is full, and the client has not made room for some seconds. */
+    boolean isStalled() {
+        return !throttle.isWritable() && nanoTime.getAsLong() - writtenNanos >= STALL_NANOS;
     }
 
     /** Releases the stream after the client has disconnected. */

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -32,8 +33,11 @@ import java.util.function.Supplier;
 public final class EventStreamBroadcaster implements LocalNodeViewListener {
     private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(EventStreamBroadcaster.class);
     private static final int MAX_BATCH_SIZE = 256;
+    private static final String STALLED =
+            "the client had stopped reading, and another needed its place; reconnect, and keep reading or raise max-event-streams";
 
     private final Vertx vertx;
+    private final LongSupplier nanoTime;
     private int limit;
     private final SharedEventRingBuffer log;
     private final Set<ClientEventStream> streams = new LinkedHashSet<>();
@@ -42,7 +46,8 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
     private boolean encoding;
     private boolean closed;
 
-    public EventStreamBroadcaster(Vertx vertx, int limit, long maxLogBytes) {
+    public EventStreamBroadcaster(Vertx vertx, LongSupplier nanoTime, int limit, long maxLogBytes) {
+        this.nanoTime = nanoTime;
         this.vertx = vertx;
         this.limit = limit;
         log = new SharedEventRingBuffer(maxLogBytes);
@@ -50,10 +55,16 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
                 Math.min(ChunkedBodyBuilder.CHUNK_BYTES, maxLogBytes / 16); // so that the log does not evict them
     }
 
-    /** Throws a problem with status 503 if no further stream can be opened. */
-    void checkCapacity() {
+    /**
+     * Makes room for a further stream, or throws a problem with status 503. Stalled streams end only when their places are needed,
+     * because a slow reader behind large socket buffers looks the same.
+     */
+    void makeRoom() {
         if (closed) {
             throw new HttpProblemException(503, "the node is stopping; retry after its restart, or use another member");
+        }
+        if (streams.size() >= limit) {
+            streams.stream().filter(ClientEventStream::isStalled).toList().forEach(stream -> stream.end(STALLED));
         }
         if (streams.size() >= limit) {
             throw new HttpProblemException(
@@ -76,7 +87,7 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
                 ? lastEventId.map(EventId::sequence).orElseGet(() -> log.sequenceBefore(past))
                 : log.lastSequence();
         ClientEventStream stream =
-                new ClientEventStream(vertx, response, log, after, this::encodeFrames, streams::remove);
+                new ClientEventStream(vertx, nanoTime, response, log, after, this::encodeFrames, streams::remove);
         streams.add(stream);
         CallerContext.onDisconnect(response, () -> remove(stream));
         response.write(SseEventEncoder.preamble(log.generation(), after));

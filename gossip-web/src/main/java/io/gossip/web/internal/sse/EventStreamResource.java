@@ -58,7 +58,7 @@ public final class EventStreamResource {
             return;
         }
         cluster.current(); // throws if no node is running
-        streams.checkCapacity();
+        streams.makeRoom();
         if (context.request().method().equals(HttpMethod.HEAD)) {
             describe(response).end();
         } else {
