@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.WebClient;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,10 @@ final class ServicesCommandIT {
 
         assertThat(two.run("drain", "orders").out())
                 .isEqualTo("orders at 127.0.0.1:8081 is drained; warning: its shard has no provider\n");
+
+        offer(one, "orders/8082", JsonObject.of("shards", List.of(0, 2)));
+        LocalNode.await("both shards", () -> two.run("services").out().contains(" 0,2 "));
+        assertThat(two.run("services", "orders").out()).contains("orders/0,2");
     }
 
     @Test

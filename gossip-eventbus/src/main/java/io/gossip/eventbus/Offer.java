@@ -13,7 +13,7 @@ import io.vertx.core.Future;
  * <p><b>Threads:</b> thread-safe.
  */
 public interface Offer {
-    /** {@return the name, shard and address with which the offer was made} For a consumer, the host only identifies its member. */
+    /** {@return the name, first shard and address with which the offer was made} For a consumer, the host only identifies its member. */
     ServiceInfo service();
 
     /**

@@ -3,10 +3,12 @@ package io.gossip.eventbus;
 
 import io.vertx.core.Future;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class OfferOptions {
     private final Map<String, String> metadata = new TreeMap<>();
     private @Nullable String host;
-    private @Nullable Long shard;
+    private List<Long> shards = List.of();
     private boolean tls;
     private @Nullable Supplier<? extends Future<?>> check;
 
@@ -55,18 +57,38 @@ public final class OfferOptions {
         return this;
     }
 
-    /** {@return the shard; null if the service is not sharded, which lookups treat as shard 0} */
+    /** {@return the first shard; null if the service is not sharded, which lookups treat as shard 0} */
     public @Nullable Long getShard() {
-        return shard;
+        return shards.isEmpty() ? null : shards.getFirst();
     }
 
     /**
-     * Sets the shard that the offer serves.
+     * Sets the only shard that the offer serves.
      *
      * @param value 0 or greater
      */
     public OfferOptions setShard(long value) {
-        shard = value;
+        return setShards(value);
+    }
+
+    /** {@return the shards in the order in which they were set, unmodifiable; empty if the service is not sharded} */
+    public List<Long> getShards() {
+        return shards;
+    }
+
+    /**
+     * Sets the shards that the offer serves. It is one provider, which {@link ServiceRegistry#shard} finds under each of them. To
+     * change the shards, make the offer again with all of them.
+     *
+     * @param values 0 or greater; a repeated one counts once. {@link ServiceInfo#shard()} has only the first
+     * @throws IllegalArgumentException if there is none
+     */
+    public OfferOptions setShards(long... values) {
+        if (values.length == 0) {
+            throw new IllegalArgumentException("An offer needs at least one shard, because lookups would take it for"
+                    + " shard 0. Withdraw the offer of a server that has none");
+        }
+        shards = LongStream.of(values).distinct().boxed().toList();
         return this;
     }
 

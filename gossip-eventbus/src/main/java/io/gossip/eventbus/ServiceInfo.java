@@ -12,7 +12,8 @@ import java.util.Optional;
  *
  * @param type the service type; see {@link GossipOptions#setServiceTypes}
  * @param sharded whether services of this type are split into shards
- * @param shard 0 or greater; 0 for a type that is not sharded
+ * @param shard 0 or greater; 0 for a type that is not sharded. For an offer of {@linkplain ServiceRegistry#shards several shards}, it is
+ *     the first
  * @param host the address of the service as {@code host:port}, with a host name or an IP address (IPv6 in brackets)
  */
 public record ServiceInfo(String type, boolean sharded, long shard, String host) {

@@ -10,6 +10,7 @@ import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.List;
@@ -102,6 +103,16 @@ class ServiceRoutesIT {
     }
 
     @Test
+    void showsAllShardsOfAnOffer() {
+        offer("/index/9100", "{'shards':[3,1]}");
+
+        assertThat(column("/index", "providers", "shard")).containsExactly(3);
+        assertThat(column("/index", "providers", "shards")).containsExactly(JsonArray.of(3, 1));
+        assertThat(web.get(OFFERS, READER).bodyAsString()).contains("\"shards\":[3,1]");
+        assertThat(get("?format=prometheus").bodyAsString()).contains("\"__meta_gossip_shards\":\",3,1,\"");
+    }
+
+    @Test
     void metadataSetsNoneOfPrometheusOwnLabels() {
         offer("/reports/9100", "{'metadata':{'__address__':'x','service':'y','a.b-c':'<z>'},'tls':true,'shard':3}");
 
@@ -128,6 +139,9 @@ class ServiceRoutesIT {
             /a/1?expires=601s   | {}                           | expires
             /a/1?expires=6s     | {'host':'127.0.0.2'}         | host
             /a/1?expires=6s     | {'shard':-1}                 | shard
+            /a/1?expires=6s     | {'shards':[]}                | shards
+            /a/1?expires=6s     | {'shards':[1,null]}          | shards
+            /a/1?expires=6s     | {'shards':[1],'shard':1}     | either
             /a/1?expires=6s     | {'metadata':{'version':2}}   | version
             /a/1?expires=6s     | {'metadata':{'a:b':''}}      | a:b
             /a/1?expires=6s     | {'metadata':{'odd':'\\ud800'}} | odd

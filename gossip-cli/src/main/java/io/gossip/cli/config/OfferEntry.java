@@ -83,7 +83,7 @@ public record OfferEntry(OfferKey key, @Nullable String path) {
         int port = Integer.parseInt(check.group(3));
         require(port >= 1 && port <= 0xffff, "the port must be a number from 1 to 65535, got '" + port + "'");
         return new OfferEntry(
-                new OfferKey(name, port, null, null, false, metadata(parts.subList(1, parts.size()))), path);
+                new OfferKey(name, port, null, List.of(), false, metadata(parts.subList(1, parts.size()))), path);
     }
 
     private static Map<String, String> metadata(List<String> pairs) {

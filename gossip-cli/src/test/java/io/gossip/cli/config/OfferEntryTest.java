@@ -26,7 +26,7 @@ final class OfferEntryTest {
     private static final String CACHE = "tcp://:6379+city=Zürich";
     private static final List<OfferEntry> BOTH = List.of(
             entry("reports", 9100, "/health", Map.of("version", "1.10", "note", "a b,+c=d", "empty", "")),
-            new OfferEntry(new OfferKey("cache.v1", 6379, null, null, false, Map.of("city", "Zürich")), null));
+            new OfferEntry(new OfferKey("cache.v1", 6379, null, List.of(), false, Map.of("city", "Zürich")), null));
 
     @TempDir
     Path directory = Path.of("unset");
@@ -143,7 +143,7 @@ final class OfferEntryTest {
     }
 
     private static OfferEntry entry(String name, int port, String path, Map<String, String> metadata) {
-        return new OfferEntry(new OfferKey(name, port, null, null, false, metadata), path);
+        return new OfferEntry(new OfferKey(name, port, null, List.of(), false, metadata), path);
     }
 
     private static List<OfferEntry> offers(ConfigSources sources) {

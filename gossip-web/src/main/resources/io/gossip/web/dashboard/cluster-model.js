@@ -8,7 +8,7 @@ import { changesOf, servicesOf } from './service-model.js';
 
 /** @typedef {{node_id: string, generation_id: number|bigint, gossip_advertise_addr: string}} Identity */
 /**
- * @typedef {{service: string, shard?: number, id: Identity, address: string|null, state: string, reason: string, provider: boolean,
+ * @typedef {{service: string, shard?: number, shards?: number[], id: Identity, address: string|null, state: string, reason: string, provider: boolean,
  *     fault: boolean, bus?: boolean, tls: boolean, metadata: Object<string, string>}} Offer
  */
 
@@ -127,7 +127,7 @@ export class ClusterModel {
     return changes;
   }
 
-  /** @param {Member} member @returns {{service: string, shard?: number}[]} of a member that has left, only the key `service` is known */
+  /** @param {Member} member @returns {{service: string, shard?: number, shards?: number[]}[]} of a member that has left, only the key `service` is known */
   offersOf({ key, service }) {
     return this.#offersByMember.get(key) ?? (service ? [{ service: service.type, shard: service.sharded ? service.shard : undefined }] : []);
   }

@@ -57,9 +57,15 @@ export function moment(date) {
   return date.toDateString() === new Date().toDateString() ? clock(date) : `${day} ${clock(date)}`;
 }
 
-/** @param {{service: string, shard?: number}[]} offers */
+/** @param {{shard?: number, shards?: number[]}} offer @returns {string[]} the only name is empty if the service has no shards */
+export function shardsOf({ shard, shards }) {
+  return (shards ?? [shard ?? '']).map(String);
+}
+
+/** @param {{service: string, shard?: number, shards?: number[]}[]} offers */
 export function serviceText(offers) {
-  return [...new Set(offers.map(({ service, shard }) => (shard === undefined ? service : `${service} / ${shard}`)))].join(', ') || '–';
+  const names = offers.flatMap((offer) => shardsOf(offer).map((shard) => (shard === '' ? offer.service : `${offer.service} / ${shard}`)));
+  return [...new Set(names)].join(', ') || '–';
 }
 
 /** @param {string} state of an offer or a service @returns {string} the class that colours it like a state of a member */

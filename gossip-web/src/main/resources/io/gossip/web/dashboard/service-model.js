@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Groups offers into services, and compares two lists of them. The node decides the state of each offer. */
 
+import { shardsOf } from './format.js';
 import { groups } from './groups.js';
 
 /** @typedef {import('./cluster-model.js').Offer} Offer */
@@ -18,7 +19,8 @@ export function servicesOf(offers) {
 
 function service(name, offers) {
   offers.sort((a, b) => OFFER_ORDER.indexOf(a.state) - OFFER_ORDER.indexOf(b.state));
-  const shards = [...groups(offers, (offer) => String(offer.shard ?? ''))].map(([number, own]) => shard(number, own));
+  const served = offers.flatMap((offer) => shardsOf(offer).map((number) => ({ number, offer })));
+  const shards = [...groups(served, ({ number }) => number)].map(([number, own]) => shard(number, own.map(({ offer }) => offer)));
   shards.sort((a, b) => b.isDown - a.isDown || (a.providers > 0) - (b.providers > 0) || Number(a.name) - Number(b.name));
   const ready = offers.filter((offer) => offer.state === 'ready').length;
   const total = offers.filter((offer) => offer.state !== 'dead').length; // dead members stay listed long after their successors run

@@ -2,7 +2,7 @@
 /** The services, the worst first. Below each are its offers that need attention, or all once it is opened. Hidden while there are none. */
 
 import { byId, debounce, el, setText } from './dom.js';
-import { count, plural, shorten, toneOf } from './format.js';
+import { count, plural, shardsOf, shorten, toneOf } from './format.js';
 import { nameOf } from './names.js';
 import { placeOf } from './service-model.js';
 
@@ -49,7 +49,7 @@ export class ServicesPanel {
   #describe({ name, state, ready, total, shards, offers }) {
     const isOpen = this.#opened.has(name);
     const unserved = new Set(shards.filter((shard) => shard.providers === 0).map((shard) => shard.name));
-    const needsAttention = (offer) => (offer.state === 'dead' ? unserved.has(String(offer.shard ?? '')) : offer.state !== 'ready');
+    const needsAttention = (offer) => (offer.state === 'dead' ? shardsOf(offer).some((shard) => unserved.has(shard)) : offer.state !== 'ready');
     return {
       name,
       state,
@@ -101,9 +101,9 @@ function first(all, limit, describe) {
 }
 
 function describeOffer(offer) {
-  const { id, state, reason, shard, tls, metadata } = offer;
+  const { id, state, reason, shard, shards, tls, metadata } = offer;
   const entries = Object.entries(metadata).map(([key, value]) => `${key} = ${shorten(value, MAX_VALUE_LENGTH)}`);
-  const facts = [shard !== undefined && `shard ${shard}`, tls && 'TLS', ...entries].filter(Boolean).join(' · ');
+  const facts = [shards ? `shards ${shorten(shards.join(', '), MAX_VALUE_LENGTH)}` : shard !== undefined && `shard ${shard}`, tls && 'TLS', ...entries].filter(Boolean).join(' · ');
   return { state, address: placeOf(offer) ?? 'no address', member: nameOf(id.node_id), reason, facts };
 }
 

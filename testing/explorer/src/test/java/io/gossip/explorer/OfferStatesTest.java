@@ -10,6 +10,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.Offer;
 import io.gossip.eventbus.OfferOptions;
+import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.eventbus.internal.discovery.CheckFailure;
 import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.eventbus.internal.discovery.Offers;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +56,40 @@ class OfferStatesTest {
                 .map(offer -> offer.name() + " " + offer.state() + (offer.fault() ? "!" : "")
                         + (offer.reason().isEmpty() ? "" : ": " + offer.reason()))
                 .toList();
+    }
+
+    @Test
+    void oneOfferServesSeveralShardsInEveryState() {
+        OfferCluster.run(cluster -> {
+            Member reader = cluster.add();
+            Member provider = cluster.add();
+            ServiceRegistry services = registry(reader);
+            List<List<Long>> reported = new ArrayList<>();
+            cluster.offer(provider, "a", 80, checked.setShards(2, 1, 2));
+            cluster.call(
+                    reader,
+                    vertx -> Future.succeededFuture(
+                            services.onProviders("a", all -> all.forEach(one -> reported.add(services.shards(one))))));
+            cluster.sleep(1_000);
+            assertThat(Stream.of(0, 1, 2, 3)
+                            .map(shard -> services.providers("a", shard).size()))
+                    .containsExactly(0, 1, 1, 0);
+            assertThat(services.providers("a"))
+                    .singleElement()
+                    .matches(only -> only.service().shard() == 2);
+
+            cluster.offer(provider, "a", 80, checked.setShards(2, 3));
+            cluster.sleep(1_000);
+            assertThat(Stream.of(0, 1, 2, 3)
+                            .map(shard -> services.providers("a", shard).size()))
+                    .containsExactly(0, 0, 1, 1);
+            assertThat(reported).containsExactly(List.of(2L, 1L), List.of(2L, 3L));
+
+            outcome.set(Future.failedFuture(new CheckFailure("refused")));
+            cluster.sleep(5_000);
+            assertThat(discovery(reader).index().explain("a", Selection.ALL.shard(3)))
+                    .startsWith("1 failing");
+        });
     }
 
     @Test

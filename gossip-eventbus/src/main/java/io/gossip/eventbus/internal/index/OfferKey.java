@@ -11,31 +11,35 @@ import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.transport.HostPort;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A valid offer, and its form as the key {@code gossip:service/NAME/PORT}. The value is the JSON of {@link ServiceInfo}, with the
- * optional fields {@code "tls"}, {@code "metadata"} and {@code "busy"}. The offers of other members must pass the same rules as local ones.
+ * optional fields {@code "shards"}, {@code "tls"}, {@code "metadata"} and {@code "busy"}. Only an offer of several shards has
+ * {@code "shards"}, and a reader that ignores it sees the first. The offers of other members must pass the same rules as local ones.
  *
  * <p>The key of an event bus service is {@code gossip:service/NAME/bus}, and has only the optional fields.
  *
  * @param port 0 for an event bus service
  * @param host null for the member's advertised host
- * @param shard null if the service is not sharded
+ * @param shards empty if the service is not sharded
  * @param bus whether it is a consumer of the event bus, and not a server
  */
 public record OfferKey(
         String name,
         int port,
         @Nullable String host,
-        @Nullable Long shard,
+        List<Long> shards,
         boolean tls,
         Map<String, String> metadata,
         boolean bus) {
@@ -56,10 +60,13 @@ public record OfferKey(
             throw new IllegalArgumentException("The port of service '" + name + "' must be between 1 and 65535, but is "
                     + port + (port == 0 ? ". Offer a server when it listens" : ""));
         }
-        if (shard != null && shard < 0) {
-            throw new IllegalArgumentException(
-                    "The shard of service '" + name + "' must be 0 or greater, but is " + shard);
+        for (long shard : shards) {
+            if (shard < 0) {
+                throw new IllegalArgumentException(
+                        "The shard of service '" + name + "' must be 0 or greater, but is " + shard);
+            }
         }
+        shards = List.copyOf(shards);
         metadata.forEach((key, value) -> {
             requireMetadataKey(key);
             if (!Utf8.isWellFormed(value)) {
@@ -76,10 +83,10 @@ public record OfferKey(
             String name,
             int port,
             @Nullable String host,
-            @Nullable Long shard,
+            List<Long> shards,
             boolean tls,
             Map<String, String> metadata) {
-        this(name, port, host, shard, tls, metadata, /* bus= */ false);
+        this(name, port, host, shards, tls, metadata, /* bus= */ false);
     }
 
     public static OfferKey ofConsumer(String name, OfferOptions options) {
@@ -92,11 +99,11 @@ public record OfferKey(
     }
 
     private static OfferKey ofConsumer(String name, Map<String, String> metadata) {
-        return new OfferKey(name, 0, null, null, /* tls= */ false, metadata, /* bus= */ true);
+        return new OfferKey(name, 0, null, List.of(), /* tls= */ false, metadata, /* bus= */ true);
     }
 
     public static OfferKey of(String name, int port, OfferOptions options) {
-        return new OfferKey(name, port, options.getHost(), options.getShard(), options.isTls(), options.getMetadata());
+        return new OfferKey(name, port, options.getHost(), options.getShards(), options.isTls(), options.getMetadata());
     }
 
     /** Throws {@link IllegalArgumentException} unless an offer can have this name. */
@@ -161,6 +168,9 @@ public record OfferKey(
     }
 
     JsonObject withOptionalFields(JsonObject json) {
+        if (shards.size() > 1) {
+            json.put("shards", new JsonArray(shards));
+        }
         if (tls) {
             json.put("tls", true);
         }
@@ -181,10 +191,12 @@ public record OfferKey(
     public Listing listing(NodeIdentity member) {
         HostPort address = bus ? null : address(member);
         String location = address == null ? BUS + "@" + member.gossipAddress() : address.toString();
-        ServiceInfo service = new ServiceInfo(name, shard != null, shard == null ? 0 : shard, location);
+        ServiceInfo service =
+                new ServiceInfo(name, !shards.isEmpty(), shards.isEmpty() ? 0 : shards.getFirst(), location);
         return new Listing(
                 new ServiceProvider(member, service),
                 address,
+                shards,
                 tls,
                 metadata,
                 /* registered= */ false,
@@ -223,7 +235,16 @@ public record OfferKey(
     static OfferKey withOptionalFieldsOf(
             JsonObject json, String name, int port, @Nullable String host, @Nullable Long shard) {
         boolean tls = json.containsKey("tls") && JsonFieldCodec.bool(json, "tls");
-        return new OfferKey(name, port, host, shard, tls, metadataOf(json));
+        return new OfferKey(name, port, host, shardsOf(json, shard), tls, metadataOf(json));
+    }
+
+    private static List<Long> shardsOf(JsonObject json, @Nullable Long first) {
+        if (first == null) {
+            return List.of();
+        }
+        Stream<Long> listed =
+                json.containsKey("shards") ? JsonFieldCodec.unsignedList(json, "shards").stream() : Stream.empty();
+        return Stream.concat(Stream.of(first), listed).distinct().toList();
     }
 
     private static Map<String, String> metadataOf(JsonObject json) {

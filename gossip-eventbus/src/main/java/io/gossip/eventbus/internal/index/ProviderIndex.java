@@ -329,6 +329,11 @@ public final class ProviderIndex {
         return offer == null ? Map.of() : offer.listing().metadata();
     }
 
+    public List<Long> shards(ServiceProvider provider) {
+        IndexedOffer offer = find(provider);
+        return offer == null ? List.of() : offer.listing().shards();
+    }
+
     /** {@return the providers that are not paused; all of them if all are} */
     public List<ServiceProvider> preferred(List<ServiceProvider> providers) {
         List<ServiceProvider> running =

@@ -41,7 +41,7 @@ public record Selection(List<Map.Entry<String, String>> metadata, List<Long> sha
 
     boolean matches(Listing listing) {
         for (long shard : shards) {
-            if (shard != listing.provider().service().shard()) {
+            if (!listing.serves(shard)) {
                 return false;
             }
         }

@@ -65,9 +65,12 @@ final class ServiceOffers {
         }
         BoundedCache<Selection, SelectedProviders> cache = filtered;
         if (cache == null) {
-            // Callers choose the selections. There is room for a shard for each offer, or for six selections of all
+            // Callers choose the selections. There is room for each shard of each offer, or for six selections of all
             // offers.
-            cache = new BoundedCache<>(64 + 6L * all.size());
+            long shards = all.stream()
+                    .mapToLong(offer -> Math.max(1, offer.listing().shards().size()))
+                    .sum();
+            cache = new BoundedCache<>(64 + 6 * shards);
             filtered = cache;
         }
         SelectedProviders known = cache.get(selection);

@@ -62,8 +62,8 @@ public final class StatesKey {
         if (offer.host() != null) {
             json.put("host", offer.host());
         }
-        if (offer.shard() != null) {
-            json.put("shard", offer.shard());
+        if (!offer.shards().isEmpty()) {
+            json.put("shard", offer.shards().getFirst());
         }
         return offer.withOptionalFields(json);
     }

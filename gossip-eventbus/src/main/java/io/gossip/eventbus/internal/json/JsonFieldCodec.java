@@ -42,7 +42,11 @@ public final class JsonFieldCodec {
     }
 
     private static Set<Long> unsignedSet(JsonObject json, String field) {
-        Set<Long> values = new HashSet<>();
+        return new HashSet<>(unsignedList(json, field));
+    }
+
+    public static List<Long> unsignedList(JsonObject json, String field) {
+        List<Long> values = new ArrayList<>();
         for (Object element : of(JsonArray.class, "an array", json, field)) {
             values.add(unsigned(element, "each element of the JSON field \"" + field + "\" must be"));
         }

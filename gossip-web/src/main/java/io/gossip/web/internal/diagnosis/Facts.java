@@ -4,7 +4,6 @@ package io.gossip.web.internal.diagnosis;
 import io.gossip.common.internal.keys.Setup;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.BusPicture;
-import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.internal.index.OfferState;
 import io.gossip.eventbus.internal.index.OfferStatus;
 import io.gossip.transport.group.GroupStatus;
@@ -134,23 +133,17 @@ public record Facts(
     /**
      * An offer of a listed member.
      *
-     * @param shard empty if the service has no shards
+     * @param shards empty if the service has no shards
      * @param reason why it is not ready
      * @param isFault whether something has gone wrong with it, which a drain, a start or an expiry does not show
      * @param isRegistered whether it comes from the key {@code service}
      */
     public record Offer(
-            String service,
-            Optional<String> shard,
-            OfferState state,
-            String reason,
-            boolean isFault,
-            boolean isRegistered) {
+            String service, List<Long> shards, OfferState state, String reason, boolean isFault, boolean isRegistered) {
         public static Offer of(OfferStatus status) {
-            ServiceInfo service = status.listing().provider().service();
             return new Offer(
-                    service.type(),
-                    service.sharded() ? Optional.of(Long.toUnsignedString(service.shard())) : Optional.empty(),
+                    status.name(),
+                    status.listing().shards(),
                     status.state(),
                     status.reason(),
                     status.fault(),

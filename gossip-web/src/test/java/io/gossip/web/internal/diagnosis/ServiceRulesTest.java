@@ -21,12 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the findings about offers. Each offer has a member of its own. */
 class ServiceRulesTest {
-    /** Reads {@code STATE} or {@code STATE/SHARD}. A state with an exclamation mark is a fault. */
+    /** Reads {@code STATE} or {@code STATE/SHARD/SHARD...}. A state with an exclamation mark is a fault. */
     private static Offer offer(String service, String text) {
         String[] parts = text.replace("!", "").split("/", -1);
         return new Offer(
                 service,
-                Stream.of(parts).skip(1).findFirst(),
+                Stream.of(parts).skip(1).map(Long::valueOf).toList(),
                 OfferState.valueOf(parts[0].toUpperCase(Locale.ROOT)),
                 "why " + parts[0],
                 text.contains("!"),
@@ -80,6 +80,8 @@ class ServiceRulesTest {
         "dead!, warning service_unserved",
         "drained dead!, warning service_unserved",
         "ready/1 failing!/2, warning service_unserved",
+        "ready/1 failing!/1/2/3, 'note offers_unlisted, warning service_unserved'",
+        "ready/1/2 dead!/2, ''",
         "ready/1 dead!/2, warning service_unserved",
         "ready/1 ready/2 failing!/2, note offers_unlisted"
     })
@@ -102,7 +104,7 @@ class ServiceRulesTest {
 
     @Test
     void advisesToStartAProviderOnlyIfNoneIsMerelyPaused() {
-        Offer overdue = new Offer("orders", Optional.empty(), OfferState.DEAD, "paused for too long", true, false);
+        Offer overdue = new Offer("orders", List.of(), OfferState.DEAD, "paused for too long", true, false);
 
         assertThat(findings(offer("orders", "dead!"), overdue, offer("jobs", "dead!")))
                 .map(Finding::text)
@@ -118,7 +120,7 @@ class ServiceRulesTest {
     @Test
     void notesAnOfferThatSharesItsNameWithTheDefaultService() {
         Offer real = offer("api_gateway", "ready");
-        Offer sidecar = new Offer("api_gateway", Optional.empty(), OfferState.READY, "", false, true);
+        Offer sidecar = new Offer("api_gateway", List.of(), OfferState.READY, "", false, true);
 
         assertThat(findings(real, real)).isEmpty();
         assertThat(findings(sidecar, sidecar)).isEmpty();
