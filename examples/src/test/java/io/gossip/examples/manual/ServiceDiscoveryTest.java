@@ -101,6 +101,22 @@ class ServiceDiscoveryTest {
     }
 
     @Test
+    void aServerIsAProviderOnceItHasWarmedUp() {
+        ManualCluster.of(Setup.VERTICLES, "caller", "provider")
+                .deploy(1, app -> app.name().equals("caller") ? Future.succeededFuture() : app.vertx()
+                        .createHttpServer()
+                        .requestHandler(request -> request.response().end())
+                        .listen(8080)
+                        .compose(server -> offerWhenLoaded(services(app), server, app.vertx().timer(20_000))))
+                .check(cluster -> {
+                    cluster.restart("provider");
+                    assertThat(services(cluster.app("caller")).providers("catalog")).isEmpty();
+                    cluster.simulation().sleep(Duration.ofSeconds(20));
+                    assertThat(services(cluster.app("caller")).providers("catalog")).hasSize(1);
+                });
+    }
+
+    @Test
     void aSafeCallIsRepeatedOnlyIfItsConnectionBroke() {
         Deque<Handler<HttpServerRequest>> script = new ArrayDeque<>();
         Handler<HttpServerRequest> close = request -> request.connection().close();
@@ -218,6 +234,10 @@ class ServiceDiscoveryTest {
     private static Future<?> offer(ServiceRegistry services, HttpServer server, HealthChecks healthChecks) {
         return services.offer(
                 "stock", server, new OfferOptions().putMetadata("version", "2").setCheck(healthChecks::checkStatus));
+    }
+
+    private static Future<?> offerWhenLoaded(ServiceRegistry services, HttpServer server, Future<?> loading) {
+        return services.offer("catalog", server, new OfferOptions().setCheck(() -> Future.succeededFuture(loading.succeeded())));
     }
 
     private static Future<HttpResponse<Buffer>> lookUp(Vertx vertx, WebClient orders) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
+import io.gossip.eventbus.internal.index.OfferKey;
 import static io.gossip.explorer.OfferCluster.discovery;
 import static io.gossip.explorer.OfferCluster.node;
 import static io.gossip.explorer.OfferCluster.registry;
@@ -89,6 +90,48 @@ class OfferStatesTest {
             cluster.sleep(5_000);
             assertThat(discovery(reader).index().explain("a", Selection.ALL.shard(3)))
                     .startsWith("1 failing");
+        });
+    }
+
+    @Test
+    void requiredKeysHoldOffersBackAtACallerThatRequiresNone() {
+        OfferCluster.run(cluster -> {
+            Member reader = cluster.add();
+            Host host = cluster.host();
+            Member provider = cluster.start(host.startVertx(), cluster.options(host).setRequiredKeys(List.of("warm")));
+            cluster.offer(provider, "a", 80, new OfferOptions());
+            cluster.sleep(3_000);
+            assertThat(states(reader)).containsExactly("a starting: its member lacks a required key");
+            assertThat(Objects.requireNonNull(discovery(reader).picture()).member(host.toString()).orElseThrow().entries(OfferKey.PREFIX))
+                    .as("the keys in which every release finds providers")
+                    .isEmpty();
+
+            cluster.call(provider, vertx -> OfferCluster.service(provider).set("warm", ""));
+            cluster.sleep(1_000);
+            assertThat(states(reader)).containsExactly("a ready");
+
+            cluster.call(provider, vertx -> OfferCluster.service(provider).delete("warm"));
+            cluster.sleep(1_000);
+            assertThat(registry(reader).providers("a")).isEmpty();
+        });
+    }
+
+    @Test
+    void anOfferDoesNotWaitForTheRequiredServiceKeyThatItHasWithdrawn() {
+        OfferCluster.run(cluster -> {
+            Member reader = cluster.add();
+            Host host = cluster.host();
+            Member provider = cluster.start(host.startVertx(), cluster.options(host).setRequiredKeys(List.of("service")));
+            cluster.call(provider, vertx -> registry(provider).register("storage", 0, host.address() + ":80"));
+            outcome.set(Future.failedFuture("cold"));
+            cluster.offer(provider, "storage", 80, checked);
+            cluster.sleep(3_000);
+            assertThat(registry(reader).providers("storage")).isEmpty();
+
+            outcome.set(Future.succeededFuture());
+            cluster.sleep(3_000);
+            assertThat(states(reader)).containsExactly("storage ready");
+            assertThat(states(provider)).containsExactly("storage ready");
         });
     }
 

@@ -123,7 +123,7 @@ final class BusOffers {
                 .map(Binding::claim)
                 .toList();
         Optional<StatesKey.Entry> ready = bound.stream()
-                .filter(claim -> claim.isActive() && claim.isAt(node) && claim.member.isReady())
+                .filter(claim -> claim.isActive() && claim.isAt(node))
                 .flatMap(claim -> claims.entry(node, claim.offer).stream())
                 .filter(entry -> entry.state() == OfferState.READY)
                 .findFirst();

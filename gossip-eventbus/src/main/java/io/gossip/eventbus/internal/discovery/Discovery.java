@@ -142,8 +142,7 @@ public final class Discovery {
         }
         ClusterPicture picture = update.picture();
         if (before == null || keys == null || keys.node().equals(picture.self())) {
-            offers.setReady(
-                    picture.member(picture.self()).filter(picture::isReady).isPresent());
+            picture.member(picture.self()).ifPresent(self -> offers.requireKeys(self, picture.requiredKeys()));
         }
         if (keys != null && keys.node().equals(picture.self()) && changes(keys, ServiceInfo.KEY)) {
             offers.republish();

@@ -18,6 +18,9 @@ public enum OfferState {
     DRAINED("until 'gossip resume'"),
     DEAD("its member is dead");
 
+    /** Why an offer is starting although its check passes. Its owner publishes that as a cause, and a reader may also find it out. */
+    public static final String LACKS_KEY = "its member lacks a required key";
+
     final String reason;
 
     OfferState(String reason) {
@@ -33,7 +36,7 @@ public enum OfferState {
     static Optional<OfferStatus> seen(OfferStatus published, MemberPicture owner, boolean hasRequiredKeys) {
         Listing listing = published.listing();
         OfferStatus offer = published.state() == READY && !hasRequiredKeys
-                ? new OfferStatus(listing, STARTING, "its member lacks a required key", false)
+                ? new OfferStatus(listing, STARTING, LACKS_KEY, false)
                 : published;
         boolean isMissed = offer.state() == READY || offer.state() == FAILING;
         if (!owner.isLive()) {

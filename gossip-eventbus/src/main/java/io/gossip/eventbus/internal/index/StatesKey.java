@@ -41,8 +41,15 @@ public final class StatesKey {
             return new OfferStatus(
                     offer.listing(member).withBusy(busy),
                     state,
-                    cause.isEmpty() ? state.reason : state.reason + ", " + cause,
+                    reason(),
                     state == OfferState.FAILING);
+        }
+
+        private String reason() {
+            if (cause.isEmpty()) {
+                return state.reason;
+            }
+            return cause.equals(OfferState.LACKS_KEY) ? cause : state.reason + ", " + cause;
         }
     }
 
