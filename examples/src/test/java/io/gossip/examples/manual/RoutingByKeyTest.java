@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.examples.manual;
 
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.client.HttpResponse;
+import io.vertx.ext.web.client.WebClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.KeyedBus;
@@ -75,6 +78,29 @@ class RoutingByKeyTest {
                 });
     }
 
+    @Test
+    void everyCallerReachesTheOwnerOfAKey() {
+        ManualCluster.of(Setup.VERTICLES, "a", "b", "c")
+                .deploy(1, app -> app.vertx()
+                        .createHttpServer()
+                        .requestHandler(request -> request.response().end(app.name()))
+                        .listen(8080)
+                        .compose(server -> ServiceRegistry.create(app.vertx()).offer("carts", server)))
+                .check(cluster -> cluster.apps().forEach(app -> {
+                    ServiceRegistry services = ServiceRegistry.create(app.vertx());
+                    WebClient carts = WebClient.wrap(services.balancedClient("carts"));
+                    String owner = services.owner("carts", "cart-7").orElseThrow().member().nodeId();
+                    for (int i = 0; i < 3; i++) {
+                        assertThat(app.call(vertx -> cart(carts)).bodyAsString()).isEqualTo(owner);
+                    }
+                    carts.close();
+                }));
+    }
+
+    private static Future<HttpResponse<Buffer>> cart(WebClient carts) {
+        return carts.get("/carts/7").routingKey("cart-7").timeout(5_000).send(); // carts is WebClient.wrap(services.balancedClient("carts"))
+    }
+
     private static void requestAll(App app) {
         for (String customer : CUSTOMERS) {
             Message<String> reply =
@@ -116,12 +142,11 @@ class RoutingByKeyTest {
     }
 
     private static List<ServiceProvider> owners(App app) {
-        GossipService service = GossipService.create(app.vertx(), "gossip");
-        return app.call(vertx -> ClusterView.follow(vertx, "gossip").map(view -> owners(view, service)));
+        return app.call(vertx -> Future.succeededFuture(owners(vertx)));
     }
 
-    private static List<ServiceProvider> owners(ClusterView view, GossipService service) {
-        ServiceRegistry registry = ServiceRegistry.create(view, service);
+    private static List<ServiceProvider> owners(Vertx vertx) {
+        ServiceRegistry registry = ServiceRegistry.create(vertx);
         Optional<ServiceProvider> owner = registry.owner("storage", "customer-42");
         List<ServiceProvider> replicas =
                 registry.owners("storage", "customer-42", 3); // the owner first; different zones where possible

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.examples.manual;
 
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.CompositeFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.OfferOptions;
@@ -90,6 +92,9 @@ class ServiceDiscoveryTest {
                     Future<?> hung = gateway.process().call(vertx -> ask(grpc(vertx, services), "Hang"));
                     assertThat(cluster.simulation().runUntil(hung::failed, Duration.ofSeconds(2)))
                             .isTrue();
+                    WebClient orders = WebClient.wrap(services.balancedClient("orders"));
+                    assertThat(gateway.call(vertx -> askAll(services, orders)).<String>list()).hasSize(1).doesNotContain("gone");
+                    orders.close();
                     assertThat(gateway.run(vertx -> find(services)))
                             .containsExactly("calling " + provider.address() + ":8080", "1 providers");
 
@@ -296,6 +301,15 @@ class ServiceDiscoveryTest {
                 .sendJson(JsonObject.of("item", "tea"))
                 .onComplete(response -> System.out.println(response.statusCode()), Throwable::printStackTrace);
     }
+
+    private static Future<CompositeFuture> askAll(ServiceRegistry services, WebClient orders) {
+List<Future<String>> answers = services.providers("orders").stream()
+        .map(provider -> orders.request(HttpMethod.GET, new RequestOptions().setServer(provider).setURI("/count")).timeout(5_000).send()
+                .map(response -> response.bodyAsString())
+                .recover(failure -> services.providers("orders").contains(provider) ? Future.failedFuture(failure) : Future.succeededFuture("gone")))
+        .toList();
+return Future.all(answers);
+}
 
     private static GrpcClient grpc(Vertx vertx, ServiceRegistry services) {
         HttpClientOptions http2 = new HttpClientOptions()

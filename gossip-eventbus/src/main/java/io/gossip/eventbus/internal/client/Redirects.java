@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.client;
 
+import java.util.function.Predicate;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.gossip.transport.internal.environment.Environment;
@@ -21,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads the redirects of a call back through its {@link ServiceClient}, with the call's {@link Timeouts}.
+ * Leads the redirects of a call back through its {@link ServiceClient}, with the call's {@link Timeouts} and {@link Route}.
  *
  * <p>Vert.x follows redirects in two ways. {@code WebClient} asks the client for the options of the next request, and sends that itself.
  * A request with {@code setFollowRedirects} asks its own handler for the next request, and then restarts its idle timeout there. A
@@ -33,31 +34,41 @@ final class Redirects {
     /** The code of HTTP/2 with which Vert.x resets a request that has timed out. */
     private static final long CANCEL = 8;
 
+    /** What a request passes on to its redirect. */
+    private record Origin(Timeouts timeouts, Route route) {}
+
     private final Vertx vertx;
     private final Environment environment;
     private final Function<HttpClientResponse, @Nullable Future<RequestOptions>> policy;
     private final Function<RequestOptions, Future<HttpClientRequest>> client;
+    private final Predicate<RequestOptions> isForService;
 
-    /** The timeouts behind the redirects that callers have received. Nothing tells whether a caller will follow one. */
-    private final Map<HttpClientRequest, Timeouts> received = Collections.synchronizedMap(new WeakHashMap<>());
+    /** The origins of the redirects that callers have received. Nothing tells whether a caller will follow one. */
+    private final Map<HttpClientRequest, Origin> received = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** Creates the redirects of a client. The policy returns null for a response that is not to be followed. */
     Redirects(
             Vertx vertx,
             Function<HttpClientResponse, @Nullable Future<RequestOptions>> policy,
-            Function<RequestOptions, Future<HttpClientRequest>> client) {
+            Function<RequestOptions, Future<HttpClientRequest>> client,
+ Predicate<RequestOptions> isForService) {
         this.vertx = vertx;
         environment = Environment.of(vertx);
         this.policy = policy;
         this.client = client;
+        this.isForService = isForService;
     }
 
     /** Returns the options with which {@code WebClient} follows a redirect, or null if it must not. */
     @Nullable
     Future<RequestOptions> next(HttpClientResponse response) {
         Future<RequestOptions> next = policy.apply(response);
-        Timeouts timeouts = received.remove(response.request());
-        return next == null || timeouts == null ? next : next.map(timeouts::passTo);
+        Origin origin = received.remove(response.request());
+        return next == null || origin == null ? next : next.map(options -> following(origin, options));
+    }
+
+    private RequestOptions following(Origin origin, RequestOptions next) {
+        return origin.timeouts().passTo(isForService.test(next) ? origin.route().passTo(next) : next);
     }
 
     /**
@@ -68,6 +79,7 @@ final class Redirects {
     void watch(
             HttpClientRequest request,
             Timeouts timeouts,
+            Route route,
             @Nullable ProxyOptions proxy,
             Handler<HttpClientResponse> onFollow) {
         Deadline deadline = new Deadline(request, timeouts);
@@ -77,7 +89,7 @@ final class Redirects {
         request.response().onComplete(result -> {
             deadline.cancel();
             if (result.succeeded() && result.result().statusCode() / 100 == 3) {
-                received.put(request, timeouts);
+                received.put(request, new Origin(timeouts, route));
             }
         });
         request.redirectHandler(response -> {
@@ -92,7 +104,7 @@ final class Redirects {
             return response.end()
                     .andThen(ended -> deadline.cancel())
                     .compose(ended -> next)
-                    .compose(options -> client.apply(timeouts.passTo(options).setProxyOptions(proxy)));
+                    .compose(options -> client.apply(following(new Origin(timeouts, route), options).setProxyOptions(proxy)));
         });
     }
 
