@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
-import io.vertx.core.net.Address;
 import io.gossip.core.identity.NodeIdentity;
+import io.vertx.core.net.Address;
 
 /**
  * A {@linkplain ClusterPicture#isReady ready} member and one service that it offers. To call this provider with the

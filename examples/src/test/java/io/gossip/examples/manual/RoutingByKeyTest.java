@@ -1,22 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.examples.manual;
 
-import io.vertx.core.buffer.Buffer;
-import io.vertx.ext.web.client.HttpResponse;
-import io.vertx.ext.web.client.WebClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.KeyedBus;
 import io.gossip.cluster.KeyedConsumer;
-import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.examples.manual.ManualCluster.Setup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.ext.web.client.HttpResponse;
+import io.vertx.ext.web.client.WebClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,24 +80,34 @@ class RoutingByKeyTest {
     @Test
     void everyCallerReachesTheOwnerOfAKey() {
         ManualCluster.of(Setup.VERTICLES, "a", "b", "c")
-                .deploy(1, app -> app.vertx()
-                        .createHttpServer()
-                        .requestHandler(request -> request.response().end(app.name()))
-                        .listen(8080)
-                        .compose(server -> ServiceRegistry.create(app.vertx()).offer("carts", server)))
+                .deploy(
+                        1,
+                        app -> app.vertx()
+                                .createHttpServer()
+                                .requestHandler(request -> request.response().end(app.name()))
+                                .listen(8080)
+                                .compose(server ->
+                                        ServiceRegistry.create(app.vertx()).offer("carts", server)))
                 .check(cluster -> cluster.apps().forEach(app -> {
                     ServiceRegistry services = ServiceRegistry.create(app.vertx());
                     WebClient carts = WebClient.wrap(services.balancedClient("carts"));
-                    String owner = services.owner("carts", "cart-7").orElseThrow().member().nodeId();
+                    String owner = services.owner("carts", "cart-7")
+                            .orElseThrow()
+                            .member()
+                            .nodeId();
                     for (int i = 0; i < 3; i++) {
-                        assertThat(app.call(vertx -> cart(carts)).bodyAsString()).isEqualTo(owner);
+                        assertThat(app.call(vertx -> cart(carts)).bodyAsString())
+                                .isEqualTo(owner);
                     }
                     carts.close();
                 }));
     }
 
     private static Future<HttpResponse<Buffer>> cart(WebClient carts) {
-        return carts.get("/carts/7").routingKey("cart-7").timeout(5_000).send(); // carts is WebClient.wrap(services.balancedClient("carts"))
+        return carts.get("/carts/7")
+                .routingKey("cart-7")
+                .timeout(5_000)
+                .send(); // carts is WebClient.wrap(services.balancedClient("carts"))
     }
 
     private static void requestAll(App app) {

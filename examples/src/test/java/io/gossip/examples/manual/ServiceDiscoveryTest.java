@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.examples.manual;
 
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.CompositeFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.OfferOptions;
@@ -13,6 +11,7 @@ import io.gossip.examples.ServiceGateway;
 import io.gossip.examples.manual.ManualCluster.Setup;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Port;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -92,8 +91,10 @@ class ServiceDiscoveryTest {
                     Future<?> hung = gateway.process().call(vertx -> ask(grpc(vertx, services), "Hang"));
                     assertThat(cluster.simulation().runUntil(hung::failed, Duration.ofSeconds(2)))
                             .isTrue();
-                    WebClient orders = WebClient.wrap(services.balancedClient("orders"));
-                    assertThat(gateway.call(vertx -> askAll(services, orders)).<String>list()).hasSize(1).doesNotContain("gone");
+                    WebClient orders = WebClient.wrap(services.preferZone().balancedClient("orders"));
+                    assertThat(gateway.call(vertx -> askAll(services, orders)).<String>list())
+                            .hasSize(1)
+                            .doesNotContain("gone");
                     orders.close();
                     assertThat(gateway.run(vertx -> find(services)))
                             .containsExactly("calling " + provider.address() + ":8080", "1 providers");
@@ -108,16 +109,26 @@ class ServiceDiscoveryTest {
     @Test
     void aServerIsAProviderOnceItHasWarmedUp() {
         ManualCluster.of(Setup.VERTICLES, "caller", "provider")
-                .deploy(1, app -> app.name().equals("caller") ? Future.succeededFuture() : app.vertx()
-                        .createHttpServer()
-                        .requestHandler(request -> request.response().end())
-                        .listen(8080)
-                        .compose(server -> offerWhenLoaded(services(app), server, app.vertx().timer(20_000))))
+                .deploy(
+                        1,
+                        app -> app.name().equals("caller")
+                                ? Future.succeededFuture()
+                                : app.vertx()
+                                        .createHttpServer()
+                                        .requestHandler(
+                                                request -> request.response().end())
+                                        .listen(8080)
+                                        .compose(server -> offerWhenLoaded(
+                                                services(app),
+                                                server,
+                                                app.vertx().timer(20_000))))
                 .check(cluster -> {
                     cluster.restart("provider");
-                    assertThat(services(cluster.app("caller")).providers("catalog")).isEmpty();
+                    assertThat(services(cluster.app("caller")).providers("catalog"))
+                            .isEmpty();
                     cluster.simulation().sleep(Duration.ofSeconds(20));
-                    assertThat(services(cluster.app("caller")).providers("catalog")).hasSize(1);
+                    assertThat(services(cluster.app("caller")).providers("catalog"))
+                            .hasSize(1);
                 });
     }
 
@@ -242,7 +253,8 @@ class ServiceDiscoveryTest {
     }
 
     private static Future<?> offerWhenLoaded(ServiceRegistry services, HttpServer server, Future<?> loading) {
-        return services.offer("catalog", server, new OfferOptions().setCheck(() -> Future.succeededFuture(loading.succeeded())));
+        return services.offer(
+                "catalog", server, new OfferOptions().setCheck(() -> Future.succeededFuture(loading.succeeded())));
     }
 
     private static Future<HttpResponse<Buffer>> lookUp(Vertx vertx, WebClient orders) {
@@ -303,13 +315,18 @@ class ServiceDiscoveryTest {
     }
 
     private static Future<CompositeFuture> askAll(ServiceRegistry services, WebClient orders) {
-List<Future<String>> answers = services.providers("orders").stream()
-        .map(provider -> orders.request(HttpMethod.GET, new RequestOptions().setServer(provider).setURI("/count")).timeout(5_000).send()
-                .map(response -> response.bodyAsString())
-                .recover(failure -> services.providers("orders").contains(provider) ? Future.failedFuture(failure) : Future.succeededFuture("gone")))
-        .toList();
-return Future.all(answers);
-}
+        List<Future<String>> answers = services.providers("orders").stream()
+                .map(provider -> orders.request(
+                                new RequestOptions().setServer(provider).setURI("/count"))
+                        .timeout(5_000)
+                        .send()
+                        .map(response -> response.bodyAsString())
+                        .recover(failure -> services.providers("orders").contains(provider)
+                                ? Future.failedFuture(failure)
+                                : Future.succeededFuture("gone")))
+                .toList();
+        return Future.all(answers);
+    }
 
     private static GrpcClient grpc(Vertx vertx, ServiceRegistry services) {
         HttpClientOptions http2 = new HttpClientOptions()

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer;
 
-import io.gossip.eventbus.internal.index.OfferKey;
 import static io.gossip.explorer.OfferCluster.discovery;
 import static io.gossip.explorer.OfferCluster.node;
 import static io.gossip.explorer.OfferCluster.registry;
@@ -15,6 +14,7 @@ import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.eventbus.internal.discovery.CheckFailure;
 import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.eventbus.internal.discovery.Offers;
+import io.gossip.eventbus.internal.index.OfferKey;
 import io.gossip.eventbus.internal.index.OfferStatus;
 import io.gossip.eventbus.internal.index.Selection;
 import io.gossip.eventbus.internal.index.StatesKey;
@@ -98,11 +98,15 @@ class OfferStatesTest {
         OfferCluster.run(cluster -> {
             Member reader = cluster.add();
             Host host = cluster.host();
-            Member provider = cluster.start(host.startVertx(), cluster.options(host).setRequiredKeys(List.of("warm")));
+            Member provider =
+                    cluster.start(host.startVertx(), cluster.options(host).setRequiredKeys(List.of("warm")));
             cluster.offer(provider, "a", 80, new OfferOptions());
             cluster.sleep(3_000);
             assertThat(states(reader)).containsExactly("a starting: its member lacks a required key");
-            assertThat(Objects.requireNonNull(discovery(reader).picture()).member(host.toString()).orElseThrow().entries(OfferKey.PREFIX))
+            assertThat(Objects.requireNonNull(discovery(reader).picture())
+                            .member(host.toString())
+                            .orElseThrow()
+                            .entries(OfferKey.PREFIX))
                     .as("the keys in which every release finds providers")
                     .isEmpty();
 
@@ -121,7 +125,8 @@ class OfferStatesTest {
         OfferCluster.run(cluster -> {
             Member reader = cluster.add();
             Host host = cluster.host();
-            Member provider = cluster.start(host.startVertx(), cluster.options(host).setRequiredKeys(List.of("service")));
+            Member provider =
+                    cluster.start(host.startVertx(), cluster.options(host).setRequiredKeys(List.of("service")));
             cluster.call(provider, vertx -> registry(provider).register("storage", 0, host.address() + ":80"));
             outcome.set(Future.failedFuture("cold"));
             cluster.offer(provider, "storage", 80, checked);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.client;
 
-import java.util.function.Predicate;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.gossip.transport.internal.environment.Environment;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +51,7 @@ final class Redirects {
             Vertx vertx,
             Function<HttpClientResponse, @Nullable Future<RequestOptions>> policy,
             Function<RequestOptions, Future<HttpClientRequest>> client,
- Predicate<RequestOptions> isForService) {
+            Predicate<RequestOptions> isForService) {
         this.vertx = vertx;
         environment = Environment.of(vertx);
         this.policy = policy;
@@ -104,7 +104,8 @@ final class Redirects {
             return response.end()
                     .andThen(ended -> deadline.cancel())
                     .compose(ended -> next)
-                    .compose(options -> client.apply(following(new Origin(timeouts, route), options).setProxyOptions(proxy)));
+                    .compose(options -> client.apply(
+                            following(new Origin(timeouts, route), options).setProxyOptions(proxy)));
         });
     }
 

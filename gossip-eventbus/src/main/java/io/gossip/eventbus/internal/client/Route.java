@@ -6,8 +6,6 @@ import io.vertx.core.http.RequestOptions;
 
 /** Which provider a request asks for. */
 sealed interface Route {
-    Route ANY = new Any();
-
     /** The client chooses. */
     record Any() implements Route {}
 
@@ -21,7 +19,7 @@ sealed interface Route {
         if (options.getServer() instanceof ServiceProvider provider) {
             return new Named(provider);
         }
-        return options.getRoutingKey() == null ? ANY : new Keyed(options.getRoutingKey());
+        return options.getRoutingKey() == null ? new Any() : new Keyed(options.getRoutingKey());
     }
 
     /** Gives this route to the options of a redirect. Vert.x creates them without one. */

@@ -4,6 +4,7 @@ package io.gossip.eventbus.internal.index;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.snapshot.OfferStamp;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,10 +45,11 @@ public final class LazyIndex {
     /** Computes the index. Threads that race get the same object. */
     public ProviderIndex compute(
             ImmutableSortedMemberTable members,
+            Optional<String> readerZone,
             Function<MemberPicture, OfferStamp> stampOf,
             Predicate<MemberPicture> hasRequiredKeys) {
         ProviderIndex base = Objects.requireNonNull(lastComputed.get());
-        ProviderIndex index = base.updatedTo(members, stampOf, hasRequiredKeys);
+        ProviderIndex index = base.updatedTo(members, readerZone, stampOf, hasRequiredKeys);
         ProviderIndex other = own.compareAndExchange(null, index);
         if (other != null) {
             return other;

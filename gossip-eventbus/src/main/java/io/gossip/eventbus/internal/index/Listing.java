@@ -81,9 +81,9 @@ public record Listing(
         return name().equals(other.name()) && isBus() == other.isBus() && Objects.equals(address, other.address);
     }
 
-    Stream<Provider> callable(boolean paused) {
+    Stream<Provider> callable(boolean paused, boolean near) {
         return address == null
                 ? Stream.empty()
-                : Stream.of(new Provider(provider, address, shards, tls, metadata, paused));
+                : Stream.of(new Provider(provider, address, shards, tls, metadata, paused, near));
     }
 }

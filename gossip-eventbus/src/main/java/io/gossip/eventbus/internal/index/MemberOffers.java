@@ -32,6 +32,7 @@ final class MemberOffers {
     final boolean hasListings;
     private final OfferStamp stamp;
     private final boolean isReplaced;
+    private final Optional<String> readerZone;
 
     /** In the order of the keys. */
     private final List<Parsed> parsed;
@@ -42,20 +43,22 @@ final class MemberOffers {
             OfferStamp stamp,
             boolean hasRequiredKeys,
             boolean isReplaced,
+            Optional<String> readerZone,
             @Nullable MemberOffers earlier) {
         identity = member.identity();
         this.stamp = stamp;
         this.isReplaced = isReplaced;
+        this.readerZone = readerZone;
         boolean hasLeft = member.state() == MemberState.LEFT;
         parsed = hasLeft ? List.of() : parse(member, earlier == null ? List.of() : earlier.parsed);
         List<Listing> listings = hasLeft ? List.of() : listings(member, parsed);
         hasListings = !listings.isEmpty();
-        offers = hasLeft ? List.of() : index(member, listings, hasRequiredKeys, isReplaced);
+        offers = hasLeft ? List.of() : index(member, listings, hasRequiredKeys, isReplaced, readerZone);
         providers = (int) offers.stream().filter(IndexedOffer::isProvider).count();
     }
 
-    boolean isCurrent(OfferStamp now, boolean isNowReplaced) {
-        return stamp.equals(now) && isReplaced == isNowReplaced;
+    boolean isCurrent(OfferStamp now, boolean isNowReplaced, Optional<String> readerZoneNow) {
+        return stamp.equals(now) && isReplaced == isNowReplaced && readerZone.equals(readerZoneNow);
     }
 
     Map<String, List<IndexedOffer>> byName() {
@@ -113,8 +116,13 @@ final class MemberOffers {
     }
 
     private static List<IndexedOffer> index(
-            MemberPicture member, List<Listing> listings, boolean hasRequiredKeys, boolean isReplaced) {
+            MemberPicture member,
+            List<Listing> listings,
+            boolean hasRequiredKeys,
+            boolean isReplaced,
+            Optional<String> readerZone) {
         Optional<String> zone = member.zone();
+        boolean isNear = zone.isPresent() && zone.equals(readerZone);
         List<IndexedOffer> all = new ArrayList<>(listings.size());
         for (OfferStatus offer : OfferStatus.published(member, listings)) {
             Listing listing = offer.listing();
@@ -123,7 +131,8 @@ final class MemberOffers {
                     : OfferState.seen(offer, member, hasRequiredKeys).orElse(null);
             boolean isCallable = !listing.isBus() && offer.state() == OfferState.READY && hasRequiredKeys;
             if (shown != null || isCallable) {
-                all.add(new IndexedOffer(listing, shown, isCallable, member.isPaused() || listing.busy(), zone));
+                all.add(new IndexedOffer(
+                        listing, shown, isCallable, member.isPaused() || listing.busy(), zone, isNear));
             }
         }
         return List.copyOf(all);

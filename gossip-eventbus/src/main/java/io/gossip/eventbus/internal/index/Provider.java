@@ -14,6 +14,7 @@ import java.util.Map;
  * @param shards empty if the service is not sharded
  * @param metadata sorted by key
  * @param paused whether it is a last resort, because its member is paused or its server is busy
+ * @param near whether it is in the reader's zone
  */
 public record Provider(
         ServiceProvider listed,
@@ -21,4 +22,5 @@ public record Provider(
         List<Long> shards,
         boolean tls,
         Map<String, String> metadata,
-        boolean paused) {}
+        boolean paused,
+        boolean near) {}

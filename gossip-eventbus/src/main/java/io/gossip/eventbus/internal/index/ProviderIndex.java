@@ -80,6 +80,7 @@ public final class ProviderIndex {
     /** {@return the index of an earlier or later snapshot} */
     ProviderIndex updatedTo(
             ImmutableSortedMemberTable table,
+            Optional<String> readerZone,
             Function<MemberPicture, OfferStamp> stampOf,
             Predicate<MemberPicture> hasRequiredKeys) {
         List<MemberOffers> next = new ArrayList<>(table.size());
@@ -95,8 +96,8 @@ public final class ProviderIndex {
                     : null;
             boolean isReplaced = isReplaced(table, member);
             OfferStamp stamp = stampOf.apply(member);
-            if (known == null || !known.isCurrent(stamp, isReplaced)) {
-                known = new MemberOffers(member, stamp, hasRequiredKeys.test(member), isReplaced, known);
+            if (known == null || !known.isCurrent(stamp, isReplaced, readerZone)) {
+                known = new MemberOffers(member, stamp, hasRequiredKeys.test(member), isReplaced, readerZone, known);
             }
             next.add(known);
             live += member.isLive() ? 1 : 0;
@@ -300,7 +301,7 @@ public final class ProviderIndex {
         return size;
     }
 
-    /** {@return the providers that have an address, including paused ones, in identity order} */
+    /** {@return the providers that have an address, including paused ones and those of all zones, in identity order} */
     public List<Provider> providers(String name, Selection selection) {
         return service(name).select(selection).callable();
     }

@@ -25,28 +25,34 @@ final class SelectedProviders {
     final List<ServiceProvider> preferred;
 
     private final List<IndexedOffer> offers = new ArrayList<>();
+
+    /** Those of the preferred zone, if one of them is no last resort. Owners and clients use all offers. */
+    private final List<IndexedOffer> narrowed;
+
     private volatile @Nullable List<Provider> callable;
     private volatile @Nullable Rendezvous<IndexedOffer> candidates;
     private volatile @Nullable BoundedCache<Object, Object> derived;
 
     SelectedProviders(List<IndexedOffer> all, Selection selection) {
-        List<ServiceProvider> providers = new ArrayList<>();
-        List<ServiceProvider> running = new ArrayList<>();
+        boolean isNarrowed = false;
         for (IndexedOffer offer : all) {
             if (offer.isCallable() && offer.isProvider() && selection.matches(offer.listing())) {
                 offers.add(offer);
-                providers.add(offer.provider());
-                if (!offer.isLastResort()) {
-                    running.add(offer.provider());
-                }
+                isNarrowed |= selection.prefersZone() && offer.isNear() && !offer.isLastResort();
             }
         }
-        listed = providers.stream().toList(); // unlike List.copyOf, it lets callers search for null
-        preferred = running.isEmpty() || running.size() == listed.size() ? listed : List.copyOf(running);
+        narrowed = isNarrowed ? offers.stream().filter(IndexedOffer::isNear).toList() : offers;
+        // Unlike List.copyOf, toList lets callers search for null.
+        listed = narrowed.stream().map(IndexedOffer::provider).toList();
+        List<ServiceProvider> running = narrowed.stream()
+                .filter(offer -> !offer.isLastResort())
+                .map(IndexedOffer::provider)
+                .toList();
+        preferred = running.isEmpty() || running.size() == listed.size() ? listed : running;
     }
 
     List<Listing> listings() {
-        return offers.stream().map(IndexedOffer::listing).toList();
+        return narrowed.stream().map(IndexedOffer::listing).toList();
     }
 
     /** {@return the providers that have an address} */
@@ -60,7 +66,7 @@ final class SelectedProviders {
     }
 
     static List<Provider> callable(Stream<IndexedOffer> offers) {
-        return offers.flatMap(offer -> offer.listing().callable(offer.isLastResort()))
+        return offers.flatMap(offer -> offer.listing().callable(offer.isLastResort(), offer.isNear()))
                 .toList();
     }
 

@@ -6,16 +6,24 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A filter for providers, which must meet all of its conditions. */
-public record Selection(List<Map.Entry<String, String>> metadata, List<Long> shards) {
-    public static final Selection ALL = new Selection(List.of(), List.of());
+/**
+ * A filter for providers, which must meet all of its conditions.
+ *
+ * @param prefersZone whether those in the reader's zone come first. It is no condition
+ */
+public record Selection(List<Map.Entry<String, String>> metadata, List<Long> shards, boolean prefersZone) {
+    public static final Selection ALL = new Selection(List.of(), List.of(), false);
 
     public Selection where(String key, String value) {
-        return new Selection(with(metadata, Map.entry(key, value)), shards);
+        return new Selection(with(metadata, Map.entry(key, value)), shards, prefersZone);
     }
 
     public Selection shard(long shard) {
-        return new Selection(metadata, with(shards, shard));
+        return new Selection(metadata, with(shards, shard), prefersZone);
+    }
+
+    public Selection preferZone() {
+        return new Selection(metadata, shards, true);
     }
 
     private static <T> List<T> with(List<T> conditions, T added) {
@@ -26,7 +34,8 @@ public record Selection(List<Map.Entry<String, String>> metadata, List<Long> sha
                         .toList();
     }
 
-    boolean isAll() {
+    /** {@return whether it has no conditions} */
+    public boolean isAll() {
         return metadata.isEmpty() && shards.isEmpty();
     }
 

@@ -55,7 +55,7 @@ final class ServiceOffers {
     }
 
     SelectedProviders select(Selection selection) {
-        if (selection.isAll() || all.isEmpty()) {
+        if ((selection.isAll() && !selection.prefersZone()) || all.isEmpty()) {
             SelectedProviders known = unfiltered;
             if (known == null) {
                 known = new SelectedProviders(all, Selection.ALL);

@@ -38,11 +38,7 @@ public final class StatesKey {
         }
 
         public OfferStatus status(NodeIdentity member) {
-            return new OfferStatus(
-                    offer.listing(member).withBusy(busy),
-                    state,
-                    reason(),
-                    state == OfferState.FAILING);
+            return new OfferStatus(offer.listing(member).withBusy(busy), state, reason(), state == OfferState.FAILING);
         }
 
         private String reason() {

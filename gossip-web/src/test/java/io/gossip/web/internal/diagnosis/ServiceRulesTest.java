@@ -80,7 +80,7 @@ class ServiceRulesTest {
         "dead!, warning service_unserved",
         "drained dead!, warning service_unserved",
         "ready/1 failing!/2, warning service_unserved",
-        "ready/1 failing!/1/2/3, 'note offers_unlisted, warning service_unserved'",
+        "ready/1 failing!/1/2/3, 'warning service_unserved, note offers_unlisted'",
         "ready/1/2 dead!/2, ''",
         "ready/1 dead!/2, warning service_unserved",
         "ready/1 ready/2 failing!/2, note offers_unlisted"
