@@ -74,6 +74,14 @@ public @interface ClusterTest {
     int members() default 3;
 
     /**
+     * {@return whether the members have a cluster manager} Without one, each has a Vert.x instance that is not clustered, and joins the
+     * cluster when the test deploys a {@code GossipVerticle} there, or a verticle that deploys one. That verticle finds the
+     * {@linkplain TestCluster#options options of the cluster} in the settings of its simulated process, so create it without options, or
+     * from {@code GossipOptions.ofProcess()} called in the member.
+     */
+    boolean clusterManager() default true;
+
+    /**
      * {@return the random seed} The same seed and the same code give the same run. The system property or JUnit configuration parameter
      * {@code gossip.junit.seed} overrides it.
      */

@@ -33,6 +33,9 @@ public @interface RandomFaultTest {
     /** {@return the number of members that {@link TestCluster#start} starts, from 1 to 100} */
     int members() default 3;
 
+    /** {@return the same as {@link ClusterTest#clusterManager}} */
+    boolean clusterManager() default true;
+
     /** {@return the random seed of the first run} */
     long seed() default 1;
 

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * what the page promises, restarts each member, lets eleven minutes pass, and asserts it again. The last member is killed, and the
  * others stop gracefully. A printed stack trace or a logged error fails the test.
  *
- * <p>{@code ofProcess()} reads the real system properties. Members therefore deploy one at a time, each with its settings there.
- * A verticle without options reads the same settings from the variables of its simulated process.
+ * <p>A member reads its settings from the variables of its simulated process. The options of a cluster manager are created outside
+ * the member, where {@code ofProcess()} reads the real system properties, so the settings are put there too.
  */
 public final class ManualCluster {
     /** The port of the application's own HTTP server. */
@@ -195,7 +195,6 @@ public final class ManualCluster {
         for (Host host : hosts) {
             App app = app(host.toString());
             await(app.process().ready());
-            useSettingsOf(host);
             deployments.forEach(deployment -> app.call(vertx -> deployment.apply(app)));
         }
         settle();

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.logging.Level;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,8 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** No form of {@link GossipOptions#ofProcess} silently drops the secret, as {@code operations/security.md} promises. */
 @Tag("slow")
 class ProcessSecretTest {
-    private static final String PROPERTY = "gossip.secret-file";
-
     @TempDir
     Path directory;
 
@@ -41,17 +38,11 @@ class ProcessSecretTest {
         SET_SECRET_FILE
     }
 
-    @AfterEach
-    void clear() {
-        System.clearProperty(PROPERTY);
-    }
-
     @ParameterizedTest
     @EnumSource
     void aMemberJoinsAnEncryptedClusterOrSaysThatItIgnoresTheSecret(Way way) throws IOException {
         String file = Files.writeString(directory.resolve("secrets"), "0123456789abcdef".repeat(4) + "\n")
                 .toString();
-        System.setProperty(PROPERTY, file); // ofProcess() reads the real process, and the check the simulated one
         Simulation.run(1, simulation -> {
             Host seed = simulation.addHost("seed");
             simulation.await(seed.startNode(new GossipNodeOptions()

@@ -28,6 +28,7 @@ public final class ClusterExtension implements ParameterResolver, InvocationInte
             return new Plan(
                     Plan.parameter(context, Plan.SEED).orElse(test.seed()),
                     test.members(),
+                    test.clusterManager(),
                     List.of(),
                     test.failOnUnhandled(),
                     test.virtualClock());

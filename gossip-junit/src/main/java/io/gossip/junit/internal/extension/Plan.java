@@ -12,7 +12,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * @param faults the random faults to choose from; empty for none
  */
-record Plan(long seed, int members, List<Kind> faults, boolean failOnUnhandled, boolean virtualClock) {
+record Plan(
+        long seed, int members, boolean hasManager, List<Kind> faults, boolean failOnUnhandled, boolean virtualClock) {
     static final String SEED = "gossip.junit.seed";
     static final String RUNS = "gossip.junit.runs";
 

@@ -39,6 +39,7 @@ public final class SeedProvider implements TestTemplateInvocationContextProvider
                         new Plan(
                                 first + run,
                                 test.members(),
+                                test.clusterManager(),
                                 List.of(test.faults()),
                                 test.failOnUnhandled(),
                                 test.virtualClock()),

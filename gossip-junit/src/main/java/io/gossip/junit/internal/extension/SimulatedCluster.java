@@ -65,7 +65,7 @@ final class SimulatedCluster implements TestCluster {
 
     SimulatedCluster(Plan plan) {
         this.plan = plan;
-        if (TestCluster.class.getResource("/io/gossip/consistent/ConsistentData.class") != null) {
+        if (plan.hasManager() && TestCluster.class.getResource("/io/gossip/consistent/ConsistentData.class") != null) {
             options.setExpectedMembers(plan.members());
         }
     }
@@ -123,7 +123,15 @@ final class SimulatedCluster implements TestCluster {
 
     @Override
     public void setEventualMaps(Set<String> names) {
+        requireManager("setEventualMaps");
         eventualMaps = Set.copyOf(names);
+    }
+
+    void requireManager(String method) {
+        if (!plan.hasManager()) {
+            throw new IllegalStateException(
+                    method + " needs a cluster manager, but the test has clusterManager = false");
+        }
     }
 
     @Override
@@ -155,6 +163,7 @@ final class SimulatedCluster implements TestCluster {
 
     @Override
     public TestMember addLiteMember() {
+        requireManager("addLiteMember");
         return add(true);
     }
 
@@ -188,6 +197,10 @@ final class SimulatedCluster implements TestCluster {
             // Only a member without seed nodes bootstraps a group alone.
             own.setSeedNodes(List.of()).setListenAddress(host.gossipAddress());
         }
+        if (!plan.hasManager()) {
+            MemberVariables.set(host, own);
+            return host.startVertx();
+        }
         Member process = host.start(own);
         if (eventualMaps != null) {
             process.manager().setEventualMaps(eventualMaps);
@@ -208,8 +221,8 @@ final class SimulatedCluster implements TestCluster {
         waitUntil(
                 () -> {
                     long count =
-                            members.stream().filter(SimulatedMember::hasProcess).count();
-                    return members.stream().allMatch(member -> !member.hasProcess() || member.sees(count));
+                            members.stream().filter(SimulatedMember::takesPart).count();
+                    return members.stream().allMatch(member -> !member.takesPart() || member.sees(count));
                 },
                 LIMIT,
                 "The members do not agree on who is running");
@@ -269,6 +282,7 @@ final class SimulatedCluster implements TestCluster {
         }
         Deployment deployment = new Deployment(verticle, new DeploymentOptions(deploymentOptions));
         deployments.add(deployment);
+        boolean formsCluster = members.stream().noneMatch(SimulatedMember::takesPart);
         Future<?> deployed = Future.all(running().stream()
                 .map(member -> member.deploy(deployment).onFailure(failures()::deliver))
                 .toList());
@@ -281,6 +295,9 @@ final class SimulatedCluster implements TestCluster {
         }
         if (deployed.failed()) {
             throw new AssertionError("A verticle has failed to start: " + deployed.cause(), deployed.cause());
+        }
+        if (formsCluster && faults.isEmpty()) {
+            awaitMembership();
         }
     }
 

@@ -12,6 +12,7 @@ import io.gossip.junit.internal.simulation.Member;
 import io.gossip.transport.GossipNode;
 import io.gossip.transport.group.GroupPart;
 import io.gossip.transport.group.GroupStatus;
+import io.gossip.transport.internal.node.NodeInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -82,9 +83,24 @@ final class SimulatedMember implements TestMember {
         return Optional.ofNullable(process.node()).filter(node -> hasProcess()).flatMap(Health::holdReason);
     }
 
-    /** {@return whether the cluster manager reaches that many members} */
+    /** {@return whether the process takes part in the cluster} Without a cluster manager, that needs a {@code GossipVerticle}. */
+    boolean takesPart() {
+        return hasProcess() && (cluster.plan().hasManager() || process.node() != null);
+    }
+
+    /** {@return whether this member reaches that many members, including itself} */
     boolean sees(long members) {
-        return process.reachable().size() == members;
+        if (cluster.plan().hasManager()) {
+            return process.reachable().size() == members;
+        }
+        GossipNode node = process.node();
+        return node != null
+                && NodeInternals.of(node)
+                                .members()
+                                .others(true)
+                                .filter(other -> other.isLive())
+                                .count()
+                        == members - 1;
     }
 
     /** {@return empty without consistent data} */
@@ -117,7 +133,11 @@ final class SimulatedMember implements TestMember {
     @Override
     public boolean isReady() {
         GossipNode node = current().node();
-        return isRunning() && !process.isPaused() && node != null && Health.isReady(Health.problems(node));
+        boolean hasJoined = cluster.plan().hasManager()
+                || process.verticle()
+                        .filter(member -> member.firstView().succeeded())
+                        .isPresent();
+        return isRunning() && !process.isPaused() && hasJoined && node != null && Health.isReady(Health.problems(node));
     }
 
     @Override
@@ -133,6 +153,7 @@ final class SimulatedMember implements TestMember {
 
     @Override
     public GossipClusterManager manager() {
+        cluster.requireManager("manager()");
         return GossipClusterManager.of(vertx());
     }
 

@@ -4,6 +4,7 @@ package io.gossip.junit.internal.simulation;
 import io.gossip.cluster.GossipClusterManager;
 import io.gossip.common.internal.status.ManagerPort;
 import io.gossip.common.internal.status.Ports;
+import io.gossip.common.internal.status.VerticleMember;
 import io.gossip.junit.Fault;
 import io.gossip.junit.internal.vertx.VertxLauncher;
 import io.gossip.junit.internal.vertx.VirtualProcess;
@@ -144,9 +145,19 @@ public final class Member {
         return manager;
     }
 
-    /** {@return the gossip node; null before it has started, and after a cluster manager has left} */
+    /** {@return the gossip node; null before it has started, and after a cluster manager has left} With only Vert.x, it is a verticle's. */
     public @Nullable GossipNode node() {
-        return manager == null ? plainNode : manager.node();
+        if (manager != null) {
+            return manager.node();
+        }
+        return plainNode != null
+                ? plainNode
+                : verticle().map(VerticleMember::node).orElse(null);
+    }
+
+    /** {@return the member of a deployed {@code GossipVerticle}} */
+    public Optional<VerticleMember> verticle() {
+        return Optional.ofNullable(vertx()).flatMap(VerticleMember::of);
     }
 
     /** {@return the Vert.x node ids of the members that the cluster manager reaches} {@code getNodes()} may also list silent ones. */

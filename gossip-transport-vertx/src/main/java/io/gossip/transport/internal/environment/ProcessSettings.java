@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.environment;
 
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -29,6 +31,12 @@ public final class ProcessSettings {
     /** {@return the settings of the real process} Code that has a Vert.x instance asks its {@link Environment}. */
     public static ProcessSettings system() {
         return SystemEnvironment.INSTANCE.settings();
+    }
+
+    /** {@return the settings of the calling code's process} They differ from those of {@link #system} only in a simulated member. */
+    public static ProcessSettings current() {
+        Context context = Vertx.currentContext();
+        return context == null ? system() : Environment.of(context.owner()).settings();
     }
 
     /** {@return the environment variables, in no particular order} */
