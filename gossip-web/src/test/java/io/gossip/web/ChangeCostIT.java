@@ -4,7 +4,6 @@ package io.gossip.web;
 import static io.gossip.web.WebFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
@@ -16,10 +15,8 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.client.HttpResponse;
-import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
@@ -89,7 +86,8 @@ class ChangeCostIT {
                 .orElseThrow()
                 .entry("load")
                 .orElseThrow());
-        List<Future<HttpResponse<Buffer>>> polls = uris.stream().map(this::hold).toList();
+        List<Future<HttpResponse<Buffer>>> polls =
+                uris.stream().map(uri -> web.hold(HttpMethod.GET, uri)).toList();
 
         await(service.set("load", "new"));
 
@@ -103,44 +101,17 @@ class ChangeCostIT {
 
     private List<Future<HttpResponse<Buffer>>> assertOthersAreFree(
             String changed, IntFunction<String> other, Runnable change) {
-        long alone = leastBytes(changed, change);
+        long alone = web.leastBytesToWake(HttpMethod.GET, changed, change);
         List<Future<HttpResponse<Buffer>>> others = new ArrayList<>();
         for (int i = 0; i < POLLS; i++) {
-            others.add(hold(other.apply(i)));
+            others.add(web.hold(HttpMethod.GET, other.apply(i)));
         }
 
-        long beside = leastBytes(changed, change);
+        long beside = web.leastBytesToWake(HttpMethod.GET, changed, change);
 
         System.out.println("ChangeCostIT: " + alone + " bytes alone, " + beside + " beside " + POLLS + " polls");
         assertThat(beside).isLessThan(alone + POLLS * 500);
         assertThat(others).noneMatch(Future::isComplete);
         return others;
-    }
-
-    /** {@return the least that all threads allocate from a change to the response of the poll that it concerns} */
-    private long leastBytes(String uri, Runnable change) {
-        long least = Long.MAX_VALUE;
-        for (int i = 0; i < 20; i++) {
-            Future<HttpResponse<Buffer>> poll = hold(uri);
-            ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-            long[] ids = threads.getAllThreadIds();
-            long[] before = threads.getThreadAllocatedBytes(ids);
-            change.run();
-            assertThat(await(poll).statusCode()).isEqualTo(200);
-            long[] bytes = threads.getThreadAllocatedBytes(ids);
-            Arrays.setAll(bytes, at -> Math.max(0, bytes[at] - before[at])); // a thread may have ended
-            least = Math.min(least, Arrays.stream(bytes).sum());
-        }
-        return least;
-    }
-
-    private Future<HttpResponse<Buffer>> hold(String uri) {
-        String tag = web.get(uri).getHeader("ETag");
-        int before = web.api().pendingLongPolls();
-        Future<HttpResponse<Buffer>> response = web.request(HttpMethod.GET, uri + "&wait=1m")
-                .putHeader("If-None-Match", tag)
-                .send();
-        await("the poll is pending", () -> web.api().pendingLongPolls() == before + 1);
-        return response;
     }
 }

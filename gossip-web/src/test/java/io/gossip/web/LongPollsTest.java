@@ -8,6 +8,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.event.MemberState;
+import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Copy;
+import io.gossip.core.state.KeyChange;
+import io.gossip.eventbus.KeysPublication;
+import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.ServiceInfo;
 import io.gossip.eventbus.internal.discovery.Discovery;
 import io.gossip.eventbus.internal.inprocess.GossipAddresses;
@@ -25,11 +30,15 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class LongPollsTest {
     /** Shorter than the one-minute wait of the polls, so that their timeout cannot make a test pass. */
     private static final int TIMEOUT_SECONDS = 40;
+
+    private static final NodeIdentity OTHER = FakeNode.identity("other", 1, "127.0.0.1:1");
 
     private final WebFixture web = new WebFixture();
 
@@ -95,7 +104,7 @@ class LongPollsTest {
         String service = new ServiceInfo("storage", false, 0, "old:1").toJson().encode();
         web.node.with(
                 member(SELF, MemberState.LIVE, 1, entry("service", service, 1)),
-                member(FakeNode.identity("other", 1, "127.0.0.1:1"), MemberState.LIVE, 1, entry("a", "1", 1)));
+                member(OTHER, MemberState.LIVE, 1, entry("a", "1", 1)));
         web.start();
         Discovery discovery = Discovery.of(web.vertx, new GossipAddresses(GossipAddresses.DEFAULT_PREFIX));
         List<String> ofCluster = List.of(
@@ -183,6 +192,44 @@ class LongPollsTest {
 
         assertThat(WebFixture.await(TIMEOUT_SECONDS, poll).bodyAsString())
                 .endsWith("\"values\":{\"a\":\"1\",\"ab\":\"2\"}}]}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data", "change"})
+    void ofReadyMembersShowTheLastKeysDuringAResetAndEndWhenTheNewOnesHaveSettled(String on) {
+        startBesideOther();
+        String uri = "/api/v1/members?state=ready&node_id=other&keys=&on=" + on;
+
+        web.node.endStep(OTHER, Copy.REFILLING);
+        web.node.publish(sequence -> new KeysPublication(
+                sequence, "c", OTHER, true, 3, 2, List.of(new KeyChange("b", "2", 3, KeyChange.Kind.SET))));
+        WebFixture.await(
+                "the reset is applied",
+                () -> web.get("/api/v1/members/other/keys/b").statusCode() == 200);
+        assertThat(web.get(uri).bodyAsString()).endsWith("\"values\":{\"a\":\"1\"}}]}");
+        Future<HttpResponse<Buffer>> poll = held(uri);
+        web.node.endStep(OTHER, Copy.WHOLE);
+
+        assertThat(WebFixture.await(TIMEOUT_SECONDS, poll).bodyAsString()).endsWith("\"values\":{\"b\":\"2\"}}]}");
+    }
+
+    @Test
+    void ofKeysEndWhenTheirMemberLeaves() {
+        startBesideOther();
+        Future<HttpResponse<Buffer>> ofOne = held("/api/v1/members/other/keys?prefix=a&on=data");
+        Future<HttpResponse<Buffer>> ofAll = held("/api/v1/members?state=ready&keys=a&on=data");
+
+        web.node.publish(sequence -> new MembersPublication(
+                sequence, "c", List.of(), List.of(), List.of(), List.of(OTHER), List.of(), List.of(SELF)));
+
+        assertThat(WebFixture.await(TIMEOUT_SECONDS, ofOne).bodyAsJsonObject().getString("state"))
+                .isEqualTo("left");
+        assertThat(WebFixture.await(TIMEOUT_SECONDS, ofAll).bodyAsString()).doesNotContain("other");
+    }
+
+    private void startBesideOther() {
+        web.node.with(member(SELF, MemberState.LIVE, 1), member(OTHER, MemberState.LIVE, 1, entry("a", "1", 1)));
+        web.start();
     }
 
     @Test

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -11,6 +14,7 @@ import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.client.WebClientOptions;
+import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -109,6 +113,31 @@ public final class WebFixture implements AutoCloseable {
 
     public HttpResponse<Buffer> form(HttpMethod method, String uri, MultiMap form) {
         return contract().check(method, uri, await(request(method, uri).sendForm(form)));
+    }
+
+    /** Begins a long poll with the current tag, and returns when it is pending. The URI must have a query. */
+    public Future<HttpResponse<Buffer>> hold(HttpMethod method, String uri) {
+        String tag = await(request(method, uri).send()).getHeader("ETag");
+        int before = api().pendingLongPolls();
+        Future<HttpResponse<Buffer>> response = request(method, uri + "&wait=1m")
+                .putHeader("If-None-Match", tag)
+                .send();
+        await("the poll is pending", () -> api().pendingLongPolls() == before + 1);
+        return response;
+    }
+
+    /** {@return the least that all threads allocate from a change to the response of the poll that it concerns} */
+    public long leastBytesToWake(HttpMethod method, String uri, Runnable change) {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 20; i++) {
+            Future<HttpResponse<Buffer>> poll = hold(method, uri);
+            ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+            long before = threads.getTotalThreadAllocatedBytes(); // includes the workers that the change starts
+            change.run();
+            assertThat(await(poll).statusCode()).isEqualTo(200);
+            least = Math.min(least, threads.getTotalThreadAllocatedBytes() - before);
+        }
+        return least;
     }
 
     /** Returns the contract of the OpenAPI document that the node serves. */

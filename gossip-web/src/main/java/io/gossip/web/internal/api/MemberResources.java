@@ -5,6 +5,7 @@ import io.gossip.core.event.MemberState;
 import io.gossip.core.wire.ProtocolVersion;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.DataSelection;
@@ -46,7 +47,7 @@ public final class MemberResources {
     private final ConditionalLongPollHandler reads;
     private final MemberSummaryRenderer summaries = new MemberSummaryRenderer();
     private final CoalescingRenderer<Source, RenderedJsonDocument> clusterSummary;
-    private final QueryDocumentCache<ListQuery, ClusterPicture> lists;
+    private final QueryDocumentCache<ListQuery, SnapshotUpdate> lists;
 
     private record ListQuery(MemberSummaryRenderer.Filter filter, boolean onData) {}
 
@@ -67,7 +68,8 @@ public final class MemberResources {
         clusterSummary = new CoalescingRenderer<>(vertx, MemberResources::summary);
         lists = new QueryDocumentCache<>(
                 vertx,
-                picture -> EntityTag.of(picture, MemberSummaryRenderer.LIST),
+                update -> EntityTag.of(
+                        update.picture(), Integer.toString(update.unsettled().size())),
                 query -> summaries.list(query.filter(), query.onData()));
     }
 
@@ -139,18 +141,18 @@ public final class MemberResources {
         if (query.onData()) {
             reads.respondOnData(context, parameters.waitMillis(), new Interest.Members(filter.keys()), picture -> {
                 reads.requireCompleteView();
+                SnapshotUpdate update = cluster.currentUpdate();
                 return new DataSelection(
-                        List.of(filter, picture),
-                        () -> summaries.dataTag(filter, picture),
-                        () -> lists.of(query, picture));
+                        List.of(filter, picture, update.unsettled().size()),
+                        () -> summaries.dataTag(filter, update),
+                        () -> lists.of(query, update));
             });
             return;
         }
-        reads.respond(
-                context,
-                parameters.waitMillis(),
-                picture -> new ConditionalLongPollHandler.Selected(
-                        EntityTag.of(picture, MemberSummaryRenderer.LIST), () -> lists.of(query, picture)));
+        reads.respond(context, parameters.waitMillis(), picture -> {
+            SnapshotUpdate update = cluster.currentUpdate();
+            return new ConditionalLongPollHandler.Selected(filter.tag(update), () -> lists.of(query, update));
+        });
     }
 
     private void member(RoutingContext context) {

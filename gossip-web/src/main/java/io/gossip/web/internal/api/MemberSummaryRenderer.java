@@ -10,6 +10,7 @@ import io.gossip.eventbus.HttpAddress;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.index.OfferStatus;
 import io.gossip.eventbus.internal.index.ProviderIndex;
+import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.web.internal.diagnosis.Facts.ListedMember;
@@ -22,6 +23,7 @@ import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
 import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.rendering.Utf8JsonWriter;
+import io.gossip.web.internal.routing.LastResult;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -49,9 +51,11 @@ final class MemberSummaryRenderer {
     /** The fields that differ between members that agree, or change with writes of unrelated keys. */
     private static final List<String> NOT_DATA = List.of("since_ms", "keys", "max_version", "last_gc_version");
 
-    private final MemberFragmentCache<byte[]> fragments =
-            new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
-    private final MemberFragmentCache<DataDigest> digests = new MemberFragmentCache<>(MemberSummaryRenderer::digest);
+    private final LastResult<SnapshotUpdate, List<MemberPicture>> ready = new LastResult<>(SnapshotUpdate::ready);
+    private final Summaries ofAll = new Summaries();
+
+    /** These are apart, because a ready member is shown with its former keys during a reset. */
+    private final Summaries ofReady = new Summaries();
 
     /** The least recently used come first. */
     private final Map<Filter, MemberFragmentCache<MemberValues>> values = new LinkedHashMap<>(16, 0.75f, true);
@@ -64,15 +68,20 @@ final class MemberSummaryRenderer {
         DEAD,
         LEFT;
 
-        boolean includes(MemberPicture member, ClusterPicture picture) {
+        boolean includes(MemberState state) {
             return switch (this) {
                 case ALL -> true;
-                case READY -> picture.isReady(member);
-                case LIVE -> member.state() == MemberState.LIVE;
-                case DEAD -> member.state() == MemberState.DEAD;
-                case LEFT -> member.state() == MemberState.LEFT;
+                case READY, LIVE -> state == MemberState.LIVE;
+                case DEAD -> state == MemberState.DEAD;
+                case LEFT -> state == MemberState.LEFT;
             };
         }
+    }
+
+    private static final class Summaries {
+        final MemberFragmentCache<byte[]> fragments =
+                new MemberFragmentCache<>(member -> Utf8JsonWriter.bytes(json(member)));
+        final MemberFragmentCache<DataDigest> digests = new MemberFragmentCache<>(MemberSummaryRenderer::digest);
     }
 
     /**
@@ -83,50 +92,67 @@ final class MemberSummaryRenderer {
      * @param nodeId the required node id; empty for all members
      * @param keys the prefix of the keys to show; empty for none
      */
-    record Filter(State state, Optional<String> service, Optional<String> nodeId, Optional<String> keys) {}
+    record Filter(State state, Optional<String> service, Optional<String> nodeId, Optional<String> keys) {
+        boolean matches(MemberPicture member) {
+            return state.includes(member.state())
+                    && (nodeId.isEmpty()
+                            || nodeId.get().equals(member.identity().nodeId()))
+                    && (service.isEmpty() || PictureInternals.offerNames(member).contains(service.get()));
+        }
 
-    /** Returns the positions in the snapshot's list of the members that match. */
-    private static int[] matching(Filter filter, ClusterPicture picture) {
-        return IntStream.range(0, picture.members().size())
-                .filter(i -> {
-                    MemberPicture member = picture.members().get(i);
-                    return filter.state().includes(member, picture)
-                            && filter.nodeId()
-                                    .map(member.identity().nodeId()::equals)
-                                    .orElse(true)
-                            && filter.service()
-                                    .map(name ->
-                                            PictureInternals.offerNames(member).contains(name))
-                                    .orElse(true);
-                })
-                .toArray();
+        /** Returns the tag without {@code on=data}. Between two publications, keys can only settle, so their count names the list. */
+        EntityTag tag(SnapshotUpdate update) {
+            return EntityTag.of(
+                    update.picture(),
+                    state == State.READY ? LIST + "-" + update.unsettled().size() : LIST);
+        }
     }
 
-    private static List<MemberPicture> at(int[] positions, ClusterPicture picture) {
-        return Arrays.stream(positions).mapToObj(picture.members()::get).toList();
+    /** The members that a filter has chosen among candidates, whose summaries all filters share. */
+    private record Shown(Summaries summaries, List<MemberPicture> candidates, int[] positions) {
+        List<MemberPicture> members() {
+            return among(candidates);
+        }
+
+        /** Picks from a list with one element for each candidate. */
+        <T> List<T> among(List<T> all) {
+            return positions.length == all.size()
+                    ? all
+                    : Arrays.stream(positions).mapToObj(all::get).toList();
+        }
+    }
+
+    private Shown select(Filter filter, SnapshotUpdate update) {
+        boolean isReady = filter.state() == State.READY;
+        List<MemberPicture> candidates =
+                isReady ? ready.of(update) : update.picture().members();
+        int[] positions = IntStream.range(0, candidates.size())
+                .filter(i -> filter.matches(candidates.get(i)))
+                .toArray();
+        return new Shown(isReady ? ofReady : ofAll, candidates, positions);
     }
 
     /** Returns a function that renders the members that match a filter, and reuses the values of unchanged ones. */
-    Function<ClusterPicture, RenderedJsonDocument> list(Filter filter, boolean onData) {
+    Function<SnapshotUpdate, RenderedJsonDocument> list(Filter filter, boolean onData) {
         MemberFragmentCache<SharedResponseChunks> fields = new MemberFragmentCache<>(member ->
                 filter.keys().map(prefix -> MemberValues.json(member, prefix)).orElse(NO_FIELD));
-        return picture -> {
-            int[] shown = matching(filter, picture);
-            List<byte[]> summaries = fragments.of(picture);
-            List<SharedResponseChunks> added = fields.of(at(shown, picture));
+        return update -> {
+            ClusterPicture picture = update.picture();
+            Shown shown = select(filter, update);
+            List<byte[]> summaries = shown.among(shown.summaries().fragments.of(shown.candidates()));
+            List<SharedResponseChunks> added = fields.of(shown.members());
             ChunkedBodyBuilder target = new ChunkedBodyBuilder();
             target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
             target.append(Utf8JsonWriter.bytes(picture.clusterId()));
             target.append(",\"members\":[");
-            for (int i = 0; i < shown.length; i++) {
-                byte[] summary = summaries.get(shown[i]);
+            for (int i = 0; i < summaries.size(); i++) {
+                byte[] summary = summaries.get(i);
                 target.write(summary, 0, summary.length - 1); // without its closing brace
                 target.append(added.get(i));
-                target.append(i + 1 < shown.length ? "}," : "}");
+                target.append(i + 1 < summaries.size() ? "}," : "}");
             }
             target.append("]}");
-            return new RenderedJsonDocument(
-                    onData ? dataTag(filter, picture) : EntityTag.of(picture, LIST), target.finish());
+            return new RenderedJsonDocument(onData ? dataTag(filter, update) : filter.tag(update), target.finish());
         };
     }
 
@@ -135,15 +161,14 @@ final class MemberSummaryRenderer {
         return RenderedJsonDocument.of(tag, json(member));
     }
 
-    EntityTag dataTag(Filter filter, ClusterPicture picture) {
-        int[] shown = matching(filter, picture);
-        List<DataDigest> all = digests.of(picture);
-        DataDigest sum = DataDigest.of(picture.clusterId());
-        for (int position : shown) {
-            sum = sum.plus(all.get(position));
+    EntityTag dataTag(Filter filter, SnapshotUpdate update) {
+        Shown shown = select(filter, update);
+        DataDigest sum = DataDigest.of(update.picture().clusterId());
+        for (DataDigest summary : shown.among(shown.summaries().digests.of(shown.candidates()))) {
+            sum = sum.plus(summary);
         }
         if (filter.keys().isPresent()) {
-            for (MemberValues member : valuesOf(filter, filter.keys().get()).of(at(shown, picture))) {
+            for (MemberValues member : valuesOf(filter, filter.keys().get()).of(shown.members())) {
                 sum = sum.plus(member.digest());
             }
         }
@@ -168,7 +193,7 @@ final class MemberSummaryRenderer {
 
     /** Returns the number of member fragments rendered so far. */
     long fragmentsRendered() {
-        return fragments.renderCount();
+        return ofAll.fragments.renderCount() + ofReady.fragments.renderCount();
     }
 
     private static JsonObject json(MemberPicture member) {

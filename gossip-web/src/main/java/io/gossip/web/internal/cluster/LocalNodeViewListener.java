@@ -16,6 +16,9 @@ public interface LocalNodeViewListener {
     /** Called after a publication was applied to the snapshot. */
     default void onPublication(ClusterPublication publication) {}
 
+    /** Called when the keys of members may have settled, which can make them ready without a publication. */
+    default void onKeysSettled() {}
+
     /** Called when the node's protocol version or seed nodes have changed. No publication reports these. */
     default void onSettingsChanged() {}
 

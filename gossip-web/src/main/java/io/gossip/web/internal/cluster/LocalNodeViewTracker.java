@@ -9,6 +9,8 @@ import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.NodeStatus;
 import io.gossip.eventbus.internal.inprocess.GossipAddresses;
+import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
+import io.gossip.eventbus.internal.inprocess.UpdateSource;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -81,6 +83,11 @@ public final class LocalNodeViewTracker {
      * @throws HttpProblemException 503 if no node is running
      */
     public ClusterPicture current() {
+        return currentUpdate().picture();
+    }
+
+    /** Like {@link #current}, but also tells which members are ready. */
+    public SnapshotUpdate currentUpdate() {
         ClusterView tracked = view;
         if (tracked != null && VertxLocalMemberRegistry.latest(vertx, addresses).isEmpty()) {
             onNodeStopped(tracked);
@@ -89,7 +96,7 @@ public final class LocalNodeViewTracker {
         if (tracked == null) {
             throw new HttpProblemException(503, unavailableReason);
         }
-        return tracked.current();
+        return ((UpdateSource) tracked).currentUpdate();
     }
 
     /**
@@ -176,6 +183,11 @@ public final class LocalNodeViewTracker {
         view = followed;
         followed.onPublication(publication -> listeners.forEach(listener -> listener.onPublication(publication)));
         followed.onReset(picture -> listeners.forEach(listener -> listener.onSnapshot(picture)));
+        ((UpdateSource) followed).onEachUpdate(update -> {
+            if (update.publication() == null) {
+                listeners.forEach(LocalNodeViewListener::onKeysSettled);
+            }
+        });
         listeners.forEach(listener -> listener.onSnapshot(followed.current()));
         return Future.succeededFuture();
     }

@@ -104,6 +104,11 @@ public final class LongPollRegistry implements LocalNodeViewListener {
     }
 
     @Override
+    public void onKeysSettled() {
+        interests.concernedByReadiness().forEach(Poll::completeIfDue);
+    }
+
+    @Override
     public void onSettingsChanged() {
         completeChanged();
     }

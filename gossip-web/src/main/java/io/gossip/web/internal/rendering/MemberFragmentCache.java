@@ -6,9 +6,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -26,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberFragmentCache<T> {
     private final BiFunction<MemberPicture, @Nullable T, T> renderer;
     private final AtomicLong renderCount = new AtomicLong();
-    private Map<NodeIdentity, Entry<T>> entries = new HashMap<>();
+    private List<Entry<T>> entries = List.of();
 
     public MemberFragmentCache(Function<MemberPicture, T> renderer) {
         this((member, earlier) -> renderer.apply(member));
@@ -42,14 +40,19 @@ public final class MemberFragmentCache<T> {
         return of(picture.members());
     }
 
-    /** Does the same for any list of members. */
+    /** Does the same for any list of members in identity order. */
     public synchronized List<T> of(List<MemberPicture> members) {
-        int size = members.size();
-        Map<NodeIdentity, Entry<T>> next = new HashMap<>(2 * size);
-        List<T> fragments = new ArrayList<>(size);
+        List<Entry<T>> next = new ArrayList<>(members.size());
+        List<T> fragments = new ArrayList<>(members.size());
+        int at = 0;
         for (MemberPicture member : members) {
-            Entry<T> entry = entryOf(member);
-            next.put(member.identity(), entry);
+            NodeIdentity identity = member.identity();
+            while (at < entries.size() && entries.get(at).isBefore(identity)) {
+                at++;
+            }
+            boolean isKnown = at < entries.size() && entries.get(at).identity().equals(identity);
+            Entry<T> entry = entryOf(member, isKnown ? entries.get(at++) : null);
+            next.add(entry);
             fragments.add(entry.fragment());
         }
         entries = next;
@@ -69,15 +72,21 @@ public final class MemberFragmentCache<T> {
         return renderCount.get();
     }
 
-    private Entry<T> entryOf(MemberPicture member) {
-        @Nullable Entry<T> known = entries.get(member.identity());
+    private Entry<T> entryOf(MemberPicture member, @Nullable Entry<T> known) {
         if (known != null && known.member().refersTo(member)) {
             return known;
         }
         renderCount.incrementAndGet();
         return new Entry<>(
-                new WeakReference<>(member), renderer.apply(member, known == null ? null : known.fragment()));
+                member.identity(),
+                new WeakReference<>(member),
+                renderer.apply(member, known == null ? null : known.fragment()));
     }
 
-    private record Entry<T>(WeakReference<MemberPicture> member, T fragment) {}
+    private record Entry<T>(NodeIdentity identity, WeakReference<MemberPicture> member, T fragment) {
+        boolean isBefore(NodeIdentity other) {
+            return !identity.equals(other)
+                    && identity.compareTo(other) < 0; // the first test is cheap, and usually decides
+        }
+    }
 }

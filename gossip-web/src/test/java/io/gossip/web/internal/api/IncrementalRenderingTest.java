@@ -13,6 +13,7 @@ import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MemberPicture;
+import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
 import io.gossip.testkit.RandomSeed;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -50,13 +52,17 @@ class IncrementalRenderingTest {
         var all = new MemberSummaryRenderer.Filter(
                 MemberSummaryRenderer.State.ALL, Optional.empty(), Optional.empty(), Optional.empty());
 
-        var running = renderer.dataTag(all, ClusterPicture.fromJson(snapshot));
+        var running = renderer.dataTag(all, update(ClusterPicture.fromJson(snapshot)));
         member.put("paused", true);
-        var paused = renderer.dataTag(all, ClusterPicture.fromJson(snapshot));
+        var paused = renderer.dataTag(all, update(ClusterPicture.fromJson(snapshot)));
         member.put("overdue", true);
-        var overdue = renderer.dataTag(all, ClusterPicture.fromJson(snapshot));
+        var overdue = renderer.dataTag(all, update(ClusterPicture.fromJson(snapshot)));
 
         assertThat(List.of(running, paused, overdue)).doesNotHaveDuplicates();
+    }
+
+    private SnapshotUpdate update(ClusterPicture shown) {
+        return new SnapshotUpdate(this, shown, null, Set.of(), Map.of());
     }
 
     private static ClusterPicture pictureOf(List<KeyMutation> entries) {
@@ -103,7 +109,7 @@ class IncrementalRenderingTest {
 
     private void checkValues(String prefix) {
         var filter = new MemberSummaryRenderer.Filter(
-                MemberSummaryRenderer.State.LIVE, Optional.empty(), Optional.empty(), Optional.of(prefix));
+                MemberSummaryRenderer.State.READY, Optional.empty(), Optional.empty(), Optional.of(prefix));
         List<KeyMutation> matching = self().entries(prefix).stream()
                 .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, prefix.startsWith("gossip:")))
                 .map(entry -> FakeNode.entry(entry.key(), entry.value(), 1))
@@ -111,12 +117,12 @@ class IncrementalRenderingTest {
         JsonObject expected = new JsonObject();
         matching.forEach(entry -> expected.put(entry.key(), entry.value()));
 
-        RenderedJsonDocument document = lists.list(filter, true).apply(picture);
+        RenderedJsonDocument document = lists.list(filter, true).apply(update(picture));
 
         assertThat(text(document)).as(prefix).endsWith(",\"values\":" + expected.encode() + "}]}");
         assertThat(document.tag())
                 .as("the tag at a member with another history, other versions, and without the other entries")
-                .isEqualTo(new MemberSummaryRenderer().dataTag(filter, pictureOf(matching)));
+                .isEqualTo(new MemberSummaryRenderer().dataTag(filter, update(pictureOf(matching))));
     }
 
     private void check(KeyQuery query) {
