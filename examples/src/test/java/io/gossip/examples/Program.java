@@ -50,6 +50,11 @@ public final class Program extends ChildProcess implements AutoCloseable {
         assertThat(lines).anyMatch(line -> line.matches(pattern));
     }
 
+    /** {@return the lines of the output and the log so far} */
+    public List<String> lines() {
+        return List.copyOf(lines);
+    }
+
     /** {@return the body of a successful response} */
     public static String get(String url) throws IOException {
         URLConnection connection = URI.create(url).toURL().openConnection(Proxy.NO_PROXY);

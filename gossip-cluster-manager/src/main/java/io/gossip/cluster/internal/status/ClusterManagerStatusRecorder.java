@@ -37,6 +37,9 @@ public final class ClusterManagerStatusRecorder {
     /** A held member may have no admin server, and its application has not started, so the log repeats the reason. */
     private static final long HOLD_LOG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** A member without map entries logs missing data only when that has outlasted the stalls of a busy machine. */
+    private static final long EMPTY_NOTICE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** The time for which a rejected write keeps the maps marked as full, unless it would fit by now. */
     private static final long REJECTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -82,6 +85,7 @@ public final class ClusterManagerStatusRecorder {
     private volatile @Nullable Source source;
     private Set<Kind> loggedKinds = EnumSet.noneOf(Kind.class);
     private long holdLoggedAtNanos;
+    private @Nullable Long missingSinceNanos;
     private long rejectedWrites;
     private long rejectedGrowth;
     private long rejectedAtNanos;
@@ -146,9 +150,12 @@ public final class ClusterManagerStatusRecorder {
 
     private ClusterManagerStatus logged(ClusterManagerStatus current, List<String> blockedPorts) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        boolean defersMissingData = defersMissingData(current) && blockedPorts.isEmpty();
         for (Problem problem : current.problems()) {
             // The Raft group logs its own state.
-            if (problem.kind() == Kind.GROUP_UNAVAILABLE || !kinds.add(problem.kind())) {
+            if (problem.kind() == Kind.GROUP_UNAVAILABLE
+                    || (problem.kind() == Kind.MISSING_DATA && defersMissingData)
+                    || !kinds.add(problem.kind())) {
                 continue;
             }
             if (problem.kind() == Kind.MISSING_DATA && !loggedPorts.containsAll(blockedPorts)) {
@@ -164,6 +171,19 @@ public final class ClusterManagerStatusRecorder {
         loggedKinds.forEach(kind -> log.log(Level.INFO, kind.name(), () -> kind + " is resolved"));
         loggedKinds = kinds;
         return current;
+    }
+
+    private boolean defersMissingData(ClusterManagerStatus current) {
+        if (current.problems().stream().noneMatch(problem -> problem.kind() == Kind.MISSING_DATA)) {
+            missingSinceNanos = null;
+            return false;
+        }
+        long nowNanos = nanoClock.getAsLong();
+        long sinceNanos = missingSinceNanos == null ? nowNanos : missingSinceNanos;
+        missingSinceNanos = sinceNanos;
+        return current.bytes() == 0
+                && !loggedKinds.contains(Kind.MISSING_DATA)
+                && nowNanos - sinceNanos < EMPTY_NOTICE_NANOS;
     }
 
     /** A port is known to be blocked only after some seconds, so the problem has usually been logged without it. */

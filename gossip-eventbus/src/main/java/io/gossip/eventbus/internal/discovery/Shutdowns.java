@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.discovery;
 
+import io.gossip.eventbus.internal.lifecycle.StopOrder;
 import io.gossip.eventbus.internal.vertx.LastingContext;
 import io.gossip.transport.GossipNode;
+import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
+import io.gossip.transport.internal.timer.TimerHandle;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.stream.Stream;
  * <p><b>Threads:</b> confined to the context of the offers.
  */
 final class Shutdowns {
+    private static final Logger LOG = VertxAwareLoggerFactory.of(Shutdowns.class);
     private static final long SHUTDOWN_MILLIS = 10_000;
 
     private final LastingContext loop;
@@ -87,11 +93,17 @@ final class Shutdowns {
 
     private Future<Void> shutDown(HttpServer server) {
         endingServers.values().removeIf(Future::isComplete);
-        return endingServers.computeIfAbsent(
-                server,
-                first -> loop.within(
+        return endingServers.computeIfAbsent(server, this::finishRequests);
+    }
+
+    private Future<Void> finishRequests(HttpServer server) {
+        String reason = "The stop waits for up to " + SHUTDOWN_MILLIS / 1_000 + " s, until the offered server on port "
+                + server.actualPort() + " has finished its requests and streams";
+        TimerHandle notice = loop.setTimer(StopOrder.NOTICE_MILLIS, () -> LOG.log(Level.INFO, reason));
+        return loop.within(
                         SHUTDOWN_MILLIS + Withdrawals.SLACK_MILLIS,
-                        server.shutdown(SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS)));
+                        server.shutdown(SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS))
+                .andThen(ended -> notice.cancel());
     }
 
     /** The shutdown continues after a failed step. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.lifecycle;
 
+import io.gossip.eventbus.internal.vertx.Deployments;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 
@@ -10,5 +12,14 @@ public final class NoNodeException extends ReplyException {
 
     public NoNodeException(String message) {
         super(ReplyFailure.RECIPIENT_FAILURE, 503, message);
+    }
+
+    /** {@return the failure of a call that finds no running member} In a close of Vert.x, that close replaces the given reason. */
+    public static NoNodeException absent(Vertx vertx, String reason) {
+        return new NoNodeException(
+                Deployments.areAllStopping(vertx)
+                        ? "the member has stopped, because Vert.x is closing. It waits up to " + StopOrder.LIMIT_SECONDS
+                                + " s for other verticles, but not for its parent: write your last keys earlier"
+                        : reason);
     }
 }

@@ -12,7 +12,6 @@ import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.inprocess.UpdateSource;
 import io.gossip.eventbus.internal.inprocess.VertxLocalMemberRegistry;
-import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.web.internal.routing.HttpProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -32,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class LocalNodeViewTracker {
-    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(LocalNodeViewTracker.class);
-
     private final Vertx vertx;
     private final GossipAddresses addresses;
     private final CachedNodeQuery<NodeStatus> statuses;
@@ -67,14 +64,7 @@ public final class LocalNodeViewTracker {
     /** Starts tracking the current or a future node. If a node is running, completes when its snapshot is available. */
     public Future<Void> start() {
         Future<Void> following = follow();
-        if (VertxLocalMemberRegistry.latest(vertx, addresses).isPresent()) {
-            return following;
-        }
-        LOGGER.log(
-                System.Logger.Level.INFO,
-                "No node is running with address prefix '" + addresses.prefix()
-                        + "' yet; HTTP reads return 503 until one starts");
-        return Future.succeededFuture();
+        return VertxLocalMemberRegistry.latest(vertx, addresses).isPresent() ? following : Future.succeededFuture();
     }
 
     /**
@@ -160,10 +150,6 @@ public final class LocalNodeViewTracker {
     }
 
     private void onNodeStopped(ClusterView stopped) {
-        LOGGER.log(
-                System.Logger.Level.INFO,
-                "The node with address prefix '" + addresses.prefix()
-                        + "' has stopped; HTTP reads return 503 until another one starts");
         unavailableReason =
                 "the node is not running, because it has stopped or left; restart it, or use another member";
         view = null;
