@@ -33,6 +33,12 @@
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Needed only for GossipHealthCheck. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-health-check</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-test-kit</artifactId>

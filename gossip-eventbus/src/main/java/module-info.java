@@ -4,12 +4,12 @@
 module io.gossip.eventbus {
     requires transitive io.gossip.common;
     requires transitive io.gossip.transport;
+    requires static io.vertx.healthcheck;
     requires static micrometer.core;
     requires io.netty.common;
 
     exports io.gossip.eventbus;
     exports io.gossip.eventbus.resolver;
-
     exports io.gossip.eventbus.internal.discovery to
             io.gossip.web;
     exports io.gossip.eventbus.internal.index to

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.cluster.ClusterHealthCheckProcedure.Probe;
+import io.gossip.common.internal.status.HealthProbe;
 import io.gossip.common.status.ClusterManagerStatus.Kind;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -50,7 +50,7 @@ public interface ClusterHealthCheck extends Handler<Promise<Status>> {
      * @return the procedure to register with {@code HealthChecks}
      */
     static ClusterHealthCheck createProcedure(Vertx vertx, boolean detailed) {
-        return new ClusterHealthCheckProcedure(Objects.requireNonNull(vertx, "vertx"), detailed, Probe.READINESS);
+        return new ClusterHealthCheckProcedure(Objects.requireNonNull(vertx, "vertx"), detailed, HealthProbe.READINESS);
     }
 
     /**
@@ -72,6 +72,6 @@ public interface ClusterHealthCheck extends Handler<Promise<Status>> {
      * @return the procedure to register with a {@code HealthChecks} other than that of the readiness check
      */
     static ClusterHealthCheck createLivenessProcedure(Vertx vertx, boolean detailed) {
-        return new ClusterHealthCheckProcedure(Objects.requireNonNull(vertx, "vertx"), detailed, Probe.LIVENESS);
+        return new ClusterHealthCheckProcedure(Objects.requireNonNull(vertx, "vertx"), detailed, HealthProbe.LIVENESS);
     }
 }

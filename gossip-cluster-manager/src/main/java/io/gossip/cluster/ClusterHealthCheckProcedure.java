@@ -1,29 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster;
 
-import io.gossip.common.internal.status.ClusterManagerProblemsJson;
-import io.gossip.common.internal.status.Health;
-import io.gossip.common.status.ClusterManagerStatus.Problem;
+import io.gossip.common.internal.status.HealthProbe;
+import io.gossip.common.internal.status.HealthProbe.Verdict;
 import io.gossip.transport.GossipNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.healthchecks.Status;
-import java.util.List;
 
 /** The implementation of {@link ClusterHealthCheck}. */
 final class ClusterHealthCheckProcedure implements ClusterHealthCheck {
-    enum Probe {
-        READINESS,
-        LIVENESS
-    }
-
     private final Vertx vertx;
-    private final Probe probe;
+    private final HealthProbe probe;
     private final boolean detailed;
 
-    ClusterHealthCheckProcedure(Vertx vertx, boolean detailed, Probe probe) {
+    ClusterHealthCheckProcedure(Vertx vertx, boolean detailed, HealthProbe probe) {
         this.probe = probe;
         this.vertx = vertx;
         this.detailed = detailed;
@@ -39,26 +31,10 @@ final class ClusterHealthCheckProcedure implements ClusterHealthCheck {
             return;
         }
         GossipNode node = manager.node();
-        if (node == null) {
-            promise.tryComplete(
-                    result(probe == Probe.LIVENESS, JsonObject.of("cause", ClusterManagerLookup.NOT_JOINED)));
-            return;
-        }
-        Future<List<Problem>> probed = Health.probe(node);
-        // Liveness does not wait, because a pause during the wait would run into the timeout of HealthChecks.
-        (probe == Probe.LIVENESS ? Future.succeededFuture(Health.problems(node)) : probed)
-                .map(this::joined)
+        Future<Verdict> checked = node == null
+                ? Future.succeededFuture(probe.withoutMember(ClusterManagerLookup.NOT_JOINED))
+                : probe.check(node);
+        checked.map(verdict -> new Status().setOk(verdict.up()).setData(verdict.data(detailed)))
                 .onComplete(promise::tryComplete, promise::tryFail);
-    }
-
-    private Status joined(List<Problem> problems) {
-        return result(
-                probe == Probe.LIVENESS ? Health.isAlive(problems) : Health.isReady(problems),
-                JsonObject.of("problems", ClusterManagerProblemsJson.problems(problems)));
-    }
-
-    private Status result(boolean up, JsonObject details) {
-        Status status = new Status().setOk(up);
-        return detailed ? status.setData(details) : status;
     }
 }

@@ -63,7 +63,7 @@ class ArchitectureTest {
             Set.of("internal.service"),
             Set.of("internal.view"),
             Set.of("internal.client"),
-            Set.of("GossipVerticle", "ServiceRegistry"),
+            Set.of("GossipHealthCheck", "GossipVerticle", "ServiceRegistry"),
             Set.of("resolver"));
 
     private static final JavaClasses CLASSES = productionClasses();

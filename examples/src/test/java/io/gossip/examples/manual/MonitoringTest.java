@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.ClusterHealthCheck;
 import io.gossip.cluster.ClusterMetrics;
+import io.gossip.eventbus.GossipHealthCheck;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.examples.manual.ManualCluster.Setup;
@@ -60,6 +61,22 @@ class MonitoringTest {
     }
 
     @Test
+    void theApplicationServesTheChecksOfItsVerticle() {
+        ManualCluster.bare(Setup.VERTICLES, "first", "second")
+                .deploy(1, app -> app.vertx().deployVerticle(new GossipVerticle()))
+                .deploy(2, app -> app.serve(verticleChecks(app.vertx())))
+                .check(cluster -> {
+                    for (App app : cluster.apps()) {
+                        for (String path : List.of("/readiness", "/liveness")) {
+                            assertThat(cluster.get(app, path).bodyAsString())
+                                    .contains("gossip", "\"problems\":[]")
+                                    .doesNotContain("DOWN");
+                        }
+                    }
+                });
+    }
+
+    @Test
     void verticlesShareTheMemberOfTheClusterManager() {
         ManualCluster.bare(Setup.MANAGER, "by-instance", "by-name")
                 .deploy(1, app -> app.name().equals("by-name") ? byName(app.vertx()) : byInstance(app.vertx()))
@@ -92,6 +109,16 @@ class MonitoringTest {
         router.get("/readiness").handler(HealthCheckHandler.createWithHealthChecks(ready));
         HealthChecks live =
                 HealthChecks.create(vertx).register("cluster-live", ClusterHealthCheck.createLivenessProcedure(vertx));
+        router.get("/liveness").handler(HealthCheckHandler.createWithHealthChecks(live));
+        return router;
+    }
+
+    private static Router verticleChecks(Vertx vertx) {
+        Router router = Router.router(vertx);
+        HealthChecks ready = HealthChecks.create(vertx).register("gossip", GossipHealthCheck.createProcedure(vertx));
+        router.get("/readiness").handler(HealthCheckHandler.createWithHealthChecks(ready));
+        HealthChecks live =
+                HealthChecks.create(vertx).register("gossip", GossipHealthCheck.createLivenessProcedure(vertx));
         router.get("/liveness").handler(HealthCheckHandler.createWithHealthChecks(live));
         return router;
     }

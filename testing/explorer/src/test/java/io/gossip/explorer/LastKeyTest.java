@@ -202,7 +202,8 @@ class LastKeyTest {
 
             app.cluster.failure(app.process, vertx -> vertx.deployVerticle(parentOf(member)));
 
-            assertThat(Objects.requireNonNull(app.process.vertx()).deploymentIDs()).isEmpty();
+            assertThat(Objects.requireNonNull(app.process.vertx()).deploymentIDs())
+                    .isEmpty();
         });
     }
 
