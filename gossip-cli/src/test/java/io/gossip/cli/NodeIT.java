@@ -89,11 +89,11 @@ final class NodeIT {
             JsonNode state = awaitJson(membersUrl(member).replace("/members", "/"), json -> true)
                     .at("/cluster_state/node_states/0/key_values");
 
-            assertThat(state.at("/z/version").asInt()).isEqualTo(1);
-            assertThat(state.at("/a/version").asInt()).isEqualTo(2);
+            assertThat(state.at("/z/version").asInt()).isEqualTo(2); // after the mark of the initial keys
+            assertThat(state.at("/a/version").asInt()).isEqualTo(3);
             assertThat(state.at("/a/value").asText()).isEqualTo("K\u00f6ln");
-            assertThat(state.at("/m/version").asInt()).isEqualTo(3);
-            assertThat(state.at("/service/version").asInt()).isGreaterThan(3);
+            assertThat(state.at("/m/version").asInt()).isEqualTo(4);
+            assertThat(state.at("/service/version").asInt()).isGreaterThan(4);
         }
     }
 

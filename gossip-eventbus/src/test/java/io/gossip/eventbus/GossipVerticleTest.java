@@ -44,11 +44,11 @@ class GossipVerticleTest {
         MemberPicture self = picture.member(picture.self()).orElseThrow();
         assertThat(picture.clusterId()).isEqualTo("test");
         assertThat(self.isLive()).isTrue();
-        assertThat(self.entry("z").orElseThrow().version()).isEqualTo(1);
-        assertThat(self.entry("a").orElseThrow().version()).isEqualTo(2);
-        assertThat(self.entry("service").orElseThrow().version()).isEqualTo(3);
+        assertThat(self.entry("z").orElseThrow().version()).isEqualTo(2); // after the mark of the initial keys
+        assertThat(self.entry("a").orElseThrow().version()).isEqualTo(3);
+        assertThat(self.entry("service").orElseThrow().version()).isEqualTo(4);
         KeyMutation protocol = self.entry("gossip:protocol").orElseThrow();
-        assertThat(protocol.version()).isEqualTo(5);
+        assertThat(protocol.version()).isEqualTo(6);
         assertThat(protocol.value()).isEqualTo("0,1,2");
         assertThat(self.service()).contains(new ServiceInfo("searcher", true, 1, "127.0.0.1:7001"));
     }

@@ -45,14 +45,14 @@ class JsonServiceRequestTest {
         cluster.awaitAllLive("a", "b");
         Views.until(view, picture -> picture.liveMembers().size() == 2);
 
-        JsonObject created = new JsonObject().put("version", 503).put("outcome", "created");
+        JsonObject created = new JsonObject().put("version", 504).put("outcome", "created");
         assertThat(ask(action("set").put("key", "x").put("value", "1"))).isEqualTo(created);
         assertThat(ask(action("setWithTtl").put("key", "y").put("value", "2")).getInteger("version"))
-                .isEqualTo(504);
+                .isEqualTo(505);
         JsonObject entry = new JsonObject()
                 .put("key", "x")
                 .put("value", "1")
-                .put("version", 503)
+                .put("version", 504)
                 .put("status", "Set");
         assertThat(ask(action("get").put("key", "x")).getJsonArray("keys")).containsExactly(entry);
         assertThat(ask(action("touch").put("key", "x")).getString("outcome")).isEqualTo("updated");

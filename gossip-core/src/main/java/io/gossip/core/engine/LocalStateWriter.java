@@ -7,8 +7,8 @@ import io.gossip.core.internal.dissemination.EagerUpdatePusher;
 import io.gossip.core.internal.dissemination.StateSizeLimiter;
 import io.gossip.core.internal.effects.EffectBuffer;
 import io.gossip.core.internal.effects.EngineCounters;
+import io.gossip.core.internal.keys.InitialKeys;
 import io.gossip.core.internal.keys.ReservedKeys;
-import io.gossip.core.internal.text.Utf8;
 import io.gossip.core.state.KeyChange;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.core.state.NodeState;
@@ -38,9 +38,6 @@ final class LocalStateWriter {
     private static final long RENUMBER_STEP = 1L << 20;
 
     private static final long RENUMBER_PAUSE_NANOS = 60_000_000_000L;
-
-    /** A key and value of this size fit into one packet on any network. */
-    private static final int ONE_PACKET_ENTRY_BYTES = 1_000;
 
     private final Supplier<GossipConfig> config;
     private final NodeState node;
@@ -106,7 +103,7 @@ final class LocalStateWriter {
     void announceBeforeLongEntries(String key, String value, long nowNanos) {
         List<String> moved = node.snapshot().entries().stream()
                 .sorted(Comparator.comparingLong(KeyMutation::version))
-                .dropWhile(entry -> Utf8.length(entry.key()) + Utf8.length(entry.value()) <= ONE_PACKET_ENTRY_BYTES)
+                .dropWhile(entry -> !InitialKeys.isLong(entry.key(), entry.value()))
                 .map(KeyMutation::key)
                 .toList();
         announce(key, value, nowNanos);

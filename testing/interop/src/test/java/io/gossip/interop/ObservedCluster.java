@@ -41,7 +41,7 @@ record ObservedCluster(Set<NodeIdentity> live, Set<NodeIdentity> dead, Map<NodeI
      */
     record NodeState(long heartbeat, long maxVersion, long lastGcVersion, Map<String, KeyMutation> entries) {
         NodeState {
-            for (String reserved : List.of(ReservedKeys.CAN, ReservedKeys.PROTOCOL)) {
+            for (String reserved : List.of(ReservedKeys.INITIAL_KEYS, ReservedKeys.CAN, ReservedKeys.PROTOCOL)) {
                 KeyMutation reservedEntry = entries.get(reserved);
                 if (reservedEntry == null) {
                     continue;

@@ -26,6 +26,9 @@ public final class ReservedKeys {
     /** The protocol versions that a member supports, as comma-separated numbers. */
     public static final String PROTOCOL = PREFIX + "protocol";
 
+    /** The first key of a member whose initial keys can arrive in parts. It is empty, and never changes. See {@link InitialKeys}. */
+    public static final String INITIAL_KEYS = PREFIX + "initial-keys";
+
     /** The failure domain of a member, such as an availability zone. Absent if the member has none. */
     public static final String ZONE = Zones.KEY;
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.internal.membership;
 
+import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Copy;
 import io.gossip.core.state.NodeState;
 
@@ -9,7 +10,8 @@ import io.gossip.core.state.NodeState;
  *
  * <p>Keys arrive in parts, and a delta does not say whether it was truncated. Reaching the last GC version or a key's former version
  * proves nothing, because the key may have been overwritten at any later one. So a transfer has a <em>target</em>: the highest version
- * that digests show. The owner's digest replaces it, which corrects a forged one.
+ * that digests show. The owner's digest replaces it, which corrects a forged one. The first transfer also lasts until the end of the
+ * {@linkplain io.gossip.core.internal.keys.InitialKeys initial keys}, if the member marks them.
  *
  * <p>At the end of a refill, readers drop what has not returned, so it also needs a <em>witness</em>: a digest that is not behind the copy
  * or its last GC version. A relay may be in the middle of the same refill, so it counts only once the owner has had time to respond.
@@ -70,7 +72,11 @@ public final class KeyTransfer {
     }
 
     private boolean isInTransit() {
-        return isFirst && node.isComplete() && isBelow(node.maxVersion(), target);
+        return isFirst && node.isComplete() && (isBelow(node.maxVersion(), target) || lacksInitialKeys());
+    }
+
+    private boolean lacksInitialKeys() {
+        return node.get(ReservedKeys.INITIAL_KEYS) != null && node.get(ReservedKeys.CAN) == null;
     }
 
     /** A truncated copy still reads ahead for control keys, so its scanned version counts. */

@@ -7,7 +7,7 @@ public enum Copy {
     UNASKED,
     /** No key has arrived, and the member has responded to none of several requests. */
     UNANSWERED,
-    /** The first transfer has not reached the version that digests show. */
+    /** The first transfer has not reached the version that digests show, or the end of the initial keys. */
     FILLING,
     /** The first transfer is unfinished and has had a reset, so the member is old enough to have collected a tombstone. */
     FILLING_AFTER_RESET,

@@ -11,6 +11,7 @@ import io.gossip.core.engine.RefusedWriteException;
 import io.gossip.core.engine.Step;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.keys.InitialKeys;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.core.internal.table.Copies;
 import io.gossip.core.internal.table.MemberTable;
@@ -71,10 +72,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -282,7 +285,7 @@ public final class NodeStarter {
         Gossiper engine = new Gossiper(
                 EngineConfigFactory.of(options, self, transport, environment.maxHeapBytes()),
                 identityKey,
-                mergePlan.initial(),
+                marked(mergePlan),
                 random.split(),
                 environment.nanoTime());
         List<MemberMemory.Key> rejected = restore(mergePlan.restored(), engine);
@@ -304,6 +307,19 @@ public final class NodeStarter {
         writer.keys(() -> memory.keys(engine, environment.nanoTime()));
         // The generation must be durable before it is announced, or a later run could use it again.
         return writer.begin().compose(stored -> begin(socket, engine, members, random, memory));
+    }
+
+    /** {@return the configured keys, after the mark that tells readers to wait for them and for the restored keys} */
+    private static Map<String, String> marked(StartupKeyMergePlan plan) {
+        Map<String, String> keys = new LinkedHashMap<>();
+        if (InitialKeys.needMark(Stream.concat(
+                        plan.initial().entrySet().stream(),
+                        plan.restored().stream().map(key -> Map.entry(key.key(), key.value())))
+                .toList())) {
+            keys.put(ReservedKeys.INITIAL_KEYS, "");
+        }
+        keys.putAll(plan.initial());
+        return keys;
     }
 
     /**
