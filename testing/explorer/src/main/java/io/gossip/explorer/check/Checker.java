@@ -72,6 +72,8 @@ public enum Checker {
 
     /** A table that is built only from publications or a view's events equals its member's state, and so do the registry's lookups and watches. */
     SUBSCRIBERS,
+    /** A table that is built only from {@code gossip.ready} has its member's ready members, and never only some of their initial keys. */
+    READY_MEMBERS,
     /** A long poll is held until its data changes, and the poller then has its member's state, also across restarts. */
     LONG_POLLS,
     /** A reader that resumes the event stream gets each event once and in order, or a reset that has a cause, and has its member's state. */
@@ -191,6 +193,7 @@ public enum Checker {
             case CALL_FAILURES -> new CallRules(history, exemptions.faults()).checkFailures();
             case CALL_ROUTING -> new CallRules(history, exemptions.faults()).checkChoices();
             case SUBSCRIBERS,
+                    READY_MEMBERS,
                     LONG_POLLS,
                     EVENT_STREAMS,
                     BOOTSTRAP,

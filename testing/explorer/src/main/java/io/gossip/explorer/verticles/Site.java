@@ -112,6 +112,10 @@ final class Site {
     private Future<?> deployMember() {
         GossipOptions options =
                 new GossipOptions().setJsonPublications(true).setRequiredKeys(List.of(Truth.REQUIRED_KEY));
+        if (!vertx().isClustered()
+                && random.nextBoolean()) { // like Rust members, the others do not mark their first keys
+            options.setInitialKeyValues(ReadyTable.initialKeys(random));
+        }
         GossipVerticle verticle = new GossipVerticle(
                 vertx().isClustered() ? options.setUseManagerNode(true) : options.setNode(life.options));
         return vertx().deployVerticle(verticle).onSuccess(id -> {

@@ -7,6 +7,7 @@ import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
+import io.gossip.eventbus.ReadyPublication;
 import io.gossip.eventbus.ServiceProvider;
 import io.gossip.eventbus.ServiceRegistry;
 import io.gossip.explorer.check.Checker;
@@ -26,6 +27,7 @@ final class Subscribers extends VerticleBase {
     private Mirror early = new Mirror().fromStart();
     private @Nullable Mirror late;
     private final Mirror viewed = new Mirror();
+    private final Map<String, ReadyTable> ready = new TreeMap<>();
     private @Nullable ClusterPicture changed;
     private final Map<String, List<ServiceProvider>> watched = new TreeMap<>();
 
@@ -40,7 +42,15 @@ final class Subscribers extends VerticleBase {
         vertx.eventBus()
                 .<JsonObject>localConsumer(
                         "gossip.keys.json", message -> offerLate(KeysPublication.fromJson(message.body())));
-        ClusterView.follow(vertx, "gossip").onSuccess(view -> {
+        ReadyTable objects = readyTable("gossip.ready");
+        vertx.eventBus()
+                .<ReadyPublication>localConsumer(
+                        "gossip.ready", message -> objects.take(message.body().toJson()));
+        ReadyTable json = readyTable("gossip.ready.json");
+        vertx.eventBus().<JsonObject>localConsumer("gossip.ready.json", message -> json.take(message.body()));
+        ReadyTable handled = readyTable("onReady");
+        ClusterView.follow(vertx).onSuccess(view -> {
+            view.onReady(change -> handled.take(change.toJson()));
             viewed.follow(view);
             changed = view.current();
             view.onChange(picture -> changed = picture);
@@ -50,6 +60,10 @@ final class Subscribers extends VerticleBase {
                     .onProviders(ServiceCall.SERVICE, providers -> watched.put(version, providers));
         }
         return Future.succeededFuture();
+    }
+
+    private ReadyTable readyTable(String name) {
+        return ready.computeIfAbsent(name, first -> new ReadyTable());
     }
 
     private void published(ClusterPublication publication) {
@@ -73,6 +87,7 @@ final class Subscribers extends VerticleBase {
     }
 
     void compare(Truth truth, Mirror table, Comparison comparison) {
+        ready.forEach((name, rows) -> comparison.add(Checker.READY_MEMBERS, name, rows.difference(truth)));
         comparison.add(Checker.SUBSCRIBERS, "the consumer", early.difference(table, Set.of()));
         if (late != null) {
             comparison.add(Checker.SUBSCRIBERS, "the late consumer of JSON", late.difference(table, Set.of()));

@@ -2,6 +2,7 @@
 package io.gossip.explorer.verticles;
 
 import io.gossip.core.identity.NodeIdentity;
+import io.gossip.core.internal.table.Copy;
 import io.gossip.core.internal.table.Member;
 import io.gossip.core.internal.table.MemberTable;
 import io.gossip.core.internal.table.Pause;
@@ -112,6 +113,10 @@ final class Truth {
 
     Stream<NodeIdentity> live() {
         return table.members().stream().filter(Member::isLive).map(Member::identity);
+    }
+
+    Copy copy(NodeIdentity member) {
+        return table.copy(member);
     }
 
     Set<NodeIdentity> refilling() {

@@ -12,6 +12,7 @@ import io.gossip.explorer.history.Life;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -67,6 +68,56 @@ class ReadersTest {
         assertThat(mirror(1).difference(mirror(1), Set.of())).isNull();
         assertThat(List.of(mirror(), mirror(1, 1), mirror(1, 3)))
                 .allMatch(wrong -> wrong.difference(mirror(1), Set.of()) != null);
+    }
+
+    private static JsonObject ready(String list, NodeIdentity member, String key, NodeIdentity... all) {
+        JsonObject json = JsonObject.of("added", JsonArray.of(), "updated", JsonArray.of(), "removed", JsonArray.of());
+        JsonObject row = JsonObject.of(
+                "id", JsonFieldCodec.identity(member), "paused", false, "values", JsonObject.of(key, "v"));
+        return json.put(list, JsonArray.of(row)).put("members", JsonFieldCodec.identities(List.of(all)));
+    }
+
+    /** {@return whether the publications are valid, and leave only the member, with one key} */
+    private static boolean leadTo(String key, JsonObject... publications) {
+        ReadyTable table = new ReadyTable();
+        Stream.of(publications).forEach(table::take);
+        return table.difference(Map.of(MEMBER, new ReadyTable.Row(false, Map.of(key, "v")))) == null;
+    }
+
+    @Test
+    void aTableOfReadyMembersNeedsTheLatestKeys() {
+        JsonObject added = ready("added", MEMBER, "old", MEMBER);
+        assertThat(leadTo("new", added, ready("updated", MEMBER, "new", MEMBER)))
+                .isTrue();
+        assertThat(leadTo("new", added)).isFalse();
+        assertThat(leadTo("new")).isFalse();
+    }
+
+    @Test
+    void eachPublicationOfReadyMembersMustBeADifference() {
+        JsonObject added = ready("added", MEMBER, "k", MEMBER);
+        assertThat(leadTo("k", added, ready("removed", MEMBER, "k"), added)).isTrue();
+        assertThat(leadTo("k", added, added)).isFalse();
+        assertThat(leadTo("k", added, ready("updated", MEMBER, "k", MEMBER))).isFalse();
+        assertThat(leadTo("k", ready("removed", MEMBER, "k"), added)).isFalse();
+        assertThat(leadTo("k", added, ready("nobody", MEMBER, "k", MEMBER))).isFalse();
+        assertThat(leadTo("k", ready("added", MEMBER, "k"))).isFalse();
+    }
+
+    @Test
+    void aRestartMustRemoveTheOldGenerationFirst() {
+        NodeIdentity old = new NodeIdentity("m", 6, MEMBER.gossipAddress());
+        JsonObject first = ready("added", old, "k", old);
+        assertThat(leadTo("k", first, ready("removed", old, "k"), ready("added", MEMBER, "k", MEMBER)))
+                .isTrue();
+        assertThat(leadTo("k", first, ready("added", MEMBER, "k", old, MEMBER), ready("removed", old, "k", MEMBER)))
+                .isFalse();
+    }
+
+    @Test
+    void aReadyMemberNeedsAllInitialKeys() {
+        assertThat(leadTo("k", ready("added", MEMBER, "initial:0", MEMBER), ready("updated", MEMBER, "k", MEMBER)))
+                .isFalse();
     }
 
     @Test
