@@ -3,13 +3,11 @@ package io.gossip.examples.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipService;
 import io.gossip.eventbus.WriteCondition;
 import io.gossip.examples.manual.ManualCluster.Setup;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
@@ -34,7 +32,7 @@ class KeyValuesTest {
                     assertThat(cluster.app("watcher").run(KeyValuesTest::writeAndRead))
                             .containsSubsequence("blue", "1 shards");
                     Optional<String> color = cluster.app("watcher")
-                            .call(vertx -> ClusterView.follow(vertx, "gossip").map(KeyValuesTest::color));
+                            .call(vertx -> ClusterView.follow(vertx).map(KeyValuesTest::color));
                     assertThat(color).contains("blue");
                     owner.run(vertx -> count(service(vertx)));
                     assertThat(owner.call(vertx -> service(vertx).get("counter"))
@@ -47,21 +45,26 @@ class KeyValuesTest {
         App owner = cluster.app("storage-1");
         assertThat(cluster.app("watcher").printed())
                 .as("no key of an earlier generation")
-                .endsWith("{}", "{}");
+                .endsWith("{storage-1={}, watcher={}}");
         owner.call(vertx -> service(vertx).set("shard:1", "open"));
         owner.call(vertx -> service(vertx).set("shard:2", "full"));
         cluster.restart("watcher");
-        assertThat(cluster.app("watcher").printed()).endsWith("{storage-1/shard:1=open, storage-1/shard:2=full}");
+        assertThat(cluster.app("watcher").printed()).endsWith("{storage-1={shard:1=open, shard:2=full}, watcher={}}");
         owner.run(vertx -> service(vertx).delete("shard:2"));
-        assertThat(cluster.app("watcher").printed()).endsWith("{storage-1/shard:1=open}", "{storage-1/shard:1=open}");
+        owner.run(vertx -> service(vertx).set("other", "key"));
+        assertThat(cluster.app("watcher").printed())
+                .endsWith(
+                        "{storage-1={shard:1=open, shard:2=full}, watcher={}}",
+                        "{storage-1={shard:1=open}, watcher={}}",
+                        "{storage-1={shard:1=open}, watcher={}}");
     }
 
     private static GossipService service(Vertx vertx) {
-        return GossipService.create(vertx, "gossip");
+        return GossipService.create(vertx);
     }
 
     private static void writeAndRead(Vertx vertx) {
-        GossipService service = GossipService.create(vertx, "gossip");
+        GossipService service = GossipService.create(vertx);
         service.set("color", "blue").onFailure(Throwable::printStackTrace);
         service.get("storage-1", "color")
                 .onComplete(entry -> System.out.println(entry.value()), Throwable::printStackTrace);
@@ -75,19 +78,17 @@ class KeyValuesTest {
     }
 
     private static Future<?> watch(Vertx vertx) {
-        return ClusterView.follow(vertx, "gossip").onSuccess(view -> {
-            Handler<ClusterPicture> rebuild = picture -> {
-                Map<String, String> shards = new TreeMap<>();
-                picture.liveMembers()
-                        .forEach(member -> member.entries("shard:")
-                                .forEach(entry -> member.value(entry.key())
-                                        .ifPresent(value ->
-                                                shards.put(member.identity().nodeId() + "/" + entry.key(), value))));
-                System.out.println(shards);
-            };
-            rebuild.handle(view.current());
-            view.onChange(rebuild);
-        });
+        Map<String, Map<String, String>> shards = new TreeMap<>();
+        return ClusterView.follow(vertx)
+                .onSuccess(view -> view.onReady("shard:", change -> {
+                    change.removed()
+                            .forEach(member -> shards.remove(member.identity().nodeId()));
+                    change.added()
+                            .forEach(member -> shards.put(member.identity().nodeId(), member.values("shard:")));
+                    change.updated()
+                            .forEach(member -> shards.put(member.identity().nodeId(), member.values("shard:")));
+                    System.out.println(shards);
+                }));
     }
 
     private static void confirm(GossipService service) {

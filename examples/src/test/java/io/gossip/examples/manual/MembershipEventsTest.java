@@ -30,21 +30,26 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MembershipEventsTest {
     @ParameterizedTest
     @EnumSource
-    void subscribersFollowTheLiveMembers(Setup setup) {
+    void subscribersFollowTheReadyMembers(Setup setup) {
         ManualCluster.bare(setup, "a", "b", "c")
                 .deploy(
                         1,
                         app -> app.vertx()
                                 .deployVerticle(new GossipVerticle(
                                         GossipOptions.ofProcess().setJsonPublications(true))))
-                .deploy(2, app -> watch(app.vertx()).compose(view -> app.serve(bridge(app.vertx()))))
+                .deploy(
+                        2,
+                        app -> watch(app.vertx())
+                                .onSuccess(MembershipEventsTest::watchEnds)
+                                .compose(view -> app.serve(bridge(app.vertx()))))
                 .check(cluster -> {
                     App a = cluster.app("a");
                     for (App app : cluster.apps()) {
                         assertThat(app.printed())
+                                .filteredOn(line -> line.startsWith("ready: "))
                                 .last()
                                 .asString()
-                                .isEqualTo("live: "
+                                .isEqualTo("ready: "
                                         + cluster.apps().stream()
                                                 .map(MembershipEventsTest::identity)
                                                 .toList());
@@ -54,22 +59,24 @@ class MembershipEventsTest {
                     NodeIdentity b = identity(cluster.app("b"));
                     NodeIdentity c = identity(cluster.app("c"));
 
+                    cluster.app("b").run(vertx -> GossipService.create(vertx).set("color", "blue"));
+                    assertThat(a.printed()).contains("updated: " + b + " {color=blue}");
                     cluster.await(cluster.app("b").process().stop());
                     cluster.app("c").process().kill();
-                    assertThat(a.run(vertx ->
-                                    ClusterView.follow(vertx, "gossip").onSuccess(MembershipEventsTest::awaitThree)))
+                    assertThat(a.run(vertx -> ClusterView.follow(vertx).onSuccess(MembershipEventsTest::awaitThree)))
                             .doesNotContain("three members are live");
                     cluster.restart("b", "c");
 
                     assertThat(a.printed()).contains("left: " + b, "failed: " + c, "three members are live");
-                    assertThat(frames).contains("gossip.members.json", "gossip.keys.json", "access_denied");
+                    assertThat(frames).contains("gossip.ready.json", "access_denied");
+                    assertThat(a.printed())
+                            .containsSubsequence("removed: " + c, "added: " + identity(cluster.app("c")) + " {}");
                     cluster.await(page.close());
                 });
     }
 
     private static NodeIdentity identity(App app) {
-        return app.call(vertx -> GossipService.create(vertx, "gossip").snapshot())
-                .self();
+        return app.call(vertx -> GossipService.create(vertx).snapshot()).self();
     }
 
     private static WebSocket subscribe(ManualCluster cluster, List<String> frames) {
@@ -78,27 +85,35 @@ class MembershipEventsTest {
                 .connect(ManualCluster.PORT, cluster.app("a").address(), "/eventbus/websocket"));
         page.handler(frame -> frames.add(
                 frame.toJsonObject().getString("address", frame.toJsonObject().getString("body"))));
-        for (String address : List.of("gossip.members.json", "gossip.keys.json")) {
-            page.writeTextMessage(
-                    JsonObject.of("type", "register", "address", address).encode());
-        }
+        page.writeTextMessage(JsonObject.of("type", "register", "address", "gossip.ready.json")
+                .encode());
         page.writeTextMessage(
                 JsonObject.of("type", "send", "address", "gossip.service").encode());
         cluster.simulation().await(() -> !frames.isEmpty());
         return page;
     }
 
-    private static Future<?> watch(Vertx vertx) {
-        return ClusterView.follow(vertx, "gossip").onSuccess(view -> {
-            System.out.println("live: "
-                    + view.current().liveMembers().stream()
-                            .map(MemberPicture::identity)
-                            .toList());
-            view.onMembers(change -> {
-                change.dead().forEach(member -> System.out.println("failed: " + member));
-                change.left().forEach(member -> System.out.println("left: " + member));
-                System.out.println("live: " + change.liveNodes());
-            });
+    private static Future<ClusterView> watch(Vertx vertx) {
+        return ClusterView.follow(vertx)
+                .onSuccess(view -> view.onReady(change -> {
+                    change.removed().forEach(member -> System.out.println("removed: " + member.identity()));
+                    change.added()
+                            .forEach(member ->
+                                    System.out.println("added: " + member.identity() + " " + member.values("")));
+                    change.updated()
+                            .forEach(member ->
+                                    System.out.println("updated: " + member.identity() + " " + member.values("")));
+                    System.out.println("ready: "
+                            + change.members().stream()
+                                    .map(MemberPicture::identity)
+                                    .toList());
+                }));
+    }
+
+    private static void watchEnds(ClusterView view) {
+        view.onMembers(change -> {
+            change.dead().forEach(member -> System.out.println("failed: " + member));
+            change.left().forEach(member -> System.out.println("left: " + member));
         });
     }
 
@@ -108,9 +123,8 @@ class MembershipEventsTest {
     }
 
     private static Router bridge(Vertx vertx) {
-        SockJSBridgeOptions bridge = new SockJSBridgeOptions()
-                .addOutboundPermitted(new PermittedOptions().setAddress("gossip.members.json"))
-                .addOutboundPermitted(new PermittedOptions().setAddress("gossip.keys.json"));
+        SockJSBridgeOptions bridge =
+                new SockJSBridgeOptions().addOutboundPermitted(new PermittedOptions().setAddress("gossip.ready.json"));
         Router router = Router.router(vertx);
         router.route("/eventbus/*").subRouter(SockJSHandler.create(vertx).bridge(bridge));
         return router;
