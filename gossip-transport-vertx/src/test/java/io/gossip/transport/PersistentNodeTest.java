@@ -275,7 +275,9 @@ class PersistentNodeTest {
         GossipNode second = Waiting.result(start(options().setMaxEntryBytes(50), NOW, Map.of()));
 
         List<KeyMutation> keys = Waiting.result(second.withState(state -> state.keys(second.self(), "")));
-        assertThat(keys).extracting(KeyMutation::key).containsExactly(ReservedKeys.CAN, ReservedKeys.PROTOCOL, "small");
+        assertThat(keys)
+                .extracting(KeyMutation::key)
+                .containsExactly(ReservedKeys.CAN, ReservedKeys.INITIAL_KEYS, ReservedKeys.PROTOCOL, "small");
     }
 
     @Test
