@@ -161,13 +161,13 @@ class ExemptionScenarioTest {
     }
 
     /** A known limit of the maps. */
-    @Test
-    void readsAreStaleOnlyInALongPartitionOrInAPair() {
-        excused(isolated(3, 60_000), Checker.DURABILITY, Reason.LONG_PARTITION);
-        excused(isolated(2, 25_000), Checker.DURABILITY, Reason.PAIR);
+    @ParameterizedTest(name = "{0} members")
+    @ValueSource(ints = {2, 3})
+    void readsAreStaleOnlyInALongPartition(int members) {
+        excused(isolated(members, 60_000), Checker.DURABILITY, Reason.LONG_PARTITION);
 
-        assertThat(passes(isolated(3, 30_000), Checker.DURABILITY).exemptions())
-                .doesNotContain(Reason.LONG_PARTITION, Reason.PAIR);
+        assertThat(passes(isolated(members, 30_000), Checker.DURABILITY).exemptions())
+                .doesNotContain(Reason.LONG_PARTITION);
     }
 
     private static Scenario isolated(int members, long millis) {

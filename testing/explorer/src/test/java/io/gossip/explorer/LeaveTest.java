@@ -176,7 +176,7 @@ class LeaveTest {
     }
 
     @ParameterizedTest(name = "silent for {0} s before the stop")
-    @ValueSource(ints = {20, 59})
+    @ValueSource(ints = {36, 59})
     void theMapsUseTheirWholeLimitForASilentMember(int seconds) {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 2, new GossipNodeOptions());

@@ -20,6 +20,7 @@ import io.gossip.junit.internal.simulation.Port;
 import io.gossip.transport.GossipNodeOptions;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** From three data members on, a read of an eventually consistent map sees every acknowledged write, or waits. All times are virtual. */
+/** A read of an eventually consistent map sees every acknowledged write, or waits. All times are virtual. */
 @Tag("slow")
 class MapMajorityTest {
     /** A round trip takes at most 0.6 ms, and each change of threads 0.1 ms. */
@@ -175,6 +176,19 @@ class MapMajorityTest {
         run(3, fleet -> survive(fleet, trouble, seconds));
     }
 
+    @ParameterizedTest(name = "{0} for {1} s")
+    @CsvSource({
+        "FREEZE, 25",
+        "SUSPEND, 10",
+        "OUTAGE, 10",
+        "OUTAGE, 30",
+        "NOTHING_FROM_THE_FIRST, 12",
+        "NOTHING_TO_THE_FIRST, 12"
+    })
+    void anAbsentPartnerMakesNoReadOfAPairStaleAndNoOperationFail(Trouble trouble, int seconds) {
+        run(2, fleet -> survive(fleet, trouble, seconds));
+    }
+
     private static <T extends @Nullable Object> Future<T> call(
             Member member, Function<AsyncMap<String, String>, Future<T>> operation) {
         return member.call(vertx ->
@@ -191,6 +205,29 @@ class MapMajorityTest {
 
     private static boolean isReady(Member member) {
         return Health.isReady(problems(member));
+    }
+
+    /** TCP delivers the entry after the outage, with the time to live that it had before. */
+    @ParameterizedTest(name = "{0} members, {1} s")
+    @CsvSource({"3, 4", "3, 12", "3, 25", "2, 4", "2, 12"})
+    void anEntryThatIsWrittenInAnOutageExpiresOnTime(int size, int seconds) {
+        run(size, fleet -> {
+            put(fleet, fleet.data.get(0), "with a lease, the next write begins at once");
+            fleet.simulation.network().partition(List.of(last(fleet).host())).endAfter(ofSeconds(seconds));
+            call(fleet.data.get(0), map -> map.put("code", "493817", 10_000));
+            fleet.simulation.sleep(ofMillis(10_100));
+
+            List<Future<String>> reads = new ArrayList<>();
+            for (int i = 0; i < 300; i++) {
+                reads.add(call(last(fleet), map -> map.get("code")));
+                fleet.simulation.sleep(ofMillis(200));
+            }
+
+            assertThat(reads.stream()
+                            .filter(read -> !read.succeeded() || read.result() != null)
+                            .limit(5))
+                    .isEmpty();
+        });
     }
 
     @Test
@@ -248,7 +285,7 @@ class MapMajorityTest {
     }
 
     @ParameterizedTest(name = "{1} of {0} members")
-    @CsvSource({"3, 1", "4, 2"})
+    @CsvSource({"2, 1", "3, 1", "4, 2"})
     void afterALongPartitionBothSidesWorkAndMergeTheirWritesLater(int size, int cutOff) {
         run(size, fleet -> {
             List<Member> sides = List.of(fleet.data.get(0), last(fleet));

@@ -85,7 +85,7 @@ class MapTest {
     }
 
     @Test
-    void aClearThatNoPeerAcknowledgesRemovesEveryKeyAfterTheVerdict() {
+    void aClearThatNoPeerAcknowledgesRemovesEveryKeyInALongPartition() {
         Simulation.run(1, simulation -> {
             List<Member> members = cluster(simulation, 2, options -> options);
 

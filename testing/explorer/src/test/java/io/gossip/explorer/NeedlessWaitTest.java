@@ -77,9 +77,9 @@ class NeedlessWaitTest {
     @Test
     void aWriteDoesNotWaitForAMemberThatWasDeclaredDead() {
         Simulation.run(1, simulation -> {
-            List<Member> members = pair(simulation);
+            List<Member> members = cluster(simulation, 3, new GossipNodeOptions());
             members.get(1).host().powerOff();
-            awaitMembers(simulation, members.get(0), 1);
+            awaitMembers(simulation, members.get(0), 2);
 
             within(simulation, ofMillis(100), write(members.get(0)));
         });
@@ -182,12 +182,12 @@ class NeedlessWaitTest {
     @Test
     void writesWaitAgainForAMemberThatReturns() {
         Simulation.run(1, simulation -> {
-            List<Member> members = pair(simulation);
+            List<Member> members = cluster(simulation, 3, new GossipNodeOptions());
             Fault pause = members.get(1).pause();
-            awaitMembers(simulation, members.get(0), 1);
+            awaitMembers(simulation, members.get(0), 2);
             within(simulation, ofMillis(100), call(members.get(0), map -> map.put("missed", "value")));
             pause.end();
-            awaitMembers(simulation, members.get(0), 2);
+            awaitMembers(simulation, members.get(0), 3);
             simulation.sleep(ofSeconds(1));
 
             assertReadsItsWrite(simulation, members);

@@ -32,8 +32,6 @@ public final class Exemptions {
         LONG_PARTITION,
         /** A firewall between two members reset their connections and rejected their packets, which looks like a crash. This never excuses a second group. */
         REJECTED,
-        /** The reader or the writer had at most one other data member. Two have no majority, so they trust the failure detector. */
-        PAIR,
         /** Two or more data members had joined, ended or been out of reach, so that only one of the reader and the writer may have counted each. */
         DIFFERENT_MEMBERS,
         /** A member pulls from one peer at a time. Its link to the writer has just been repaired, and that to a third member is slow. */

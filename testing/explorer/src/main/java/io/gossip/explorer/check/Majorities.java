@@ -105,13 +105,7 @@ final class Majorities {
                 .filter(other ->
                         !other.equals(life) && other.serves(from, to) && faults.areConnected(life, other, from, to))
                 .filter(other -> history.dataLives().stream()
-                        .anyMatch(third -> third.serves(from, to)
-                                && faults.isBroken(
-                                        other,
-                                        third,
-                                        from,
-                                        to,
-                                        fault -> BLOCKS.contains(fault.step().action()))))
+                        .anyMatch(third -> third.serves(from, to) && isBlocked(other, third, from, to)))
                 .map(other -> count(other, from, to, from))
                 .filter(count -> count.reached() <= count.missing())
                 .count();
@@ -191,9 +185,6 @@ final class Majorities {
         }
         List<Life> ofWriter = counted(writer, from, to);
         List<Life> ofReader = counted(reader, from, to);
-        if (ofWriter.size() < 3 || ofReader.size() < 3) {
-            return Reason.PAIR;
-        }
         long disputed = history.dataLives().stream()
                 .filter(other -> !other.equals(writer) && !other.equals(reader) && other.started <= to)
                 .filter(other ->
@@ -203,9 +194,17 @@ final class Majorities {
         return Reason.DIFFERENT_MEMBERS.when(disputed >= 2);
     }
 
-    /** {@return whether a member may have acknowledged a write in an interval without a second copy} */
+    /** {@return whether a member may have acknowledged a write in an interval without a second copy} Its only partner may stand aside. */
     boolean mayWriteAlone(Life writer, double from, double to) {
-        return counted(writer, from, to).size() < 3;
+        List<Life> others = counted(writer, from, to).stream()
+                .filter(other -> !other.equals(writer))
+                .toList();
+        return others.isEmpty() || (others.size() == 1 && isBlocked(writer, others.getFirst(), from, to));
+    }
+
+    private boolean isBlocked(Life one, Life other, double from, double to) {
+        return faults.isBroken(
+                one, other, from, to, fault -> BLOCKS.contains(fault.step().action()));
     }
 
     /** {@return the data members that a member must count throughout an interval, including itself} */

@@ -146,7 +146,7 @@ final class SessionExemptions {
         return reason == Reason.NOBODY_STAYED || last.hasReportedLoss ? reason : null;
     }
 
-    /** From three members on, an acknowledged write has a second copy, so one crash cannot lose it. */
+    /** From two members on, an acknowledged write has a second copy, so one crash cannot lose it. */
     private boolean mayBeOnlyCopy(Operation write, Life last) {
         return majorities.mayWriteAlone(write.life, write.invoked, write.returned)
                 || history.dataLives().stream()

@@ -89,25 +89,21 @@ class MajorityRulesTest extends ForgedHistory {
     }
 
     @Test
-    void aPairMayReadStaleInAnyOutage() {
+    void aPairHasNoExcuseForAStaleReadInAShortOutage() {
+        end(three, 20, Ending.STOPPED);
         disturb(Action.ISOLATE, 2, 0, 50, 10);
         readStale(58);
-        assertFails(Checker.DURABILITY);
 
-        end(three, 20, Ending.STOPPED);
-        assertExcused(Checker.DURABILITY, Reason.PAIR);
+        assertFails(Checker.DURABILITY);
     }
 
     @Test
-    void aLongPartitionOfTheThirdMemberLeavesAPair() {
+    void aLongPartitionOfTheThirdMemberExcusesNoStaleReadOfTheOthers() {
+        disturb(Action.ISOLATE, 3, 0, 20, 60);
         disturb(Action.CUT, 1, 2, 50, 10);
         readStale(58);
-        disturb(Action.ISOLATE, 3, 0, 40, 60);
-        assertFails(Checker.DURABILITY);
 
-        disturb(Action.ISOLATE, 3, 0, 20, 60);
-        history.disturbances.sort((one, other) -> Double.compare(one.from(), other.from()));
-        assertExcused(Checker.DURABILITY, Reason.PAIR);
+        assertFails(Checker.DURABILITY);
     }
 
     @ParameterizedTest
@@ -132,6 +128,22 @@ class MajorityRulesTest extends ForgedHistory {
         visit.confirmed = millis + 3;
         history.visits.add(visit);
         return visit;
+    }
+
+    @Test
+    void oneCrashLosesNoWriteOfAPairUnlessThePartnerMayStandAside() {
+        end(three, 20, Ending.STOPPED);
+        Operation write = succeed(one, 50, SESSION_PUT, "value", null);
+        write.missedBy.add(two);
+        disturb(Action.ISOLATE, 1, 0, 45, 20);
+        end(one, 60, Ending.CRASHED);
+        history.lastCopies.put(write, List.of(one));
+        succeed(two, 200, SESSION_GET, null, null);
+        assertFails(Checker.DURABILITY);
+
+        history.disturbances.clear();
+        disturb(Action.BLOCK_PEER_PORT, 1, 0, 35, 30);
+        assertExcused(Checker.DURABILITY, Reason.LAST_COPY_CRASHED);
     }
 
     @Test

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values whose remaining time may be too long, and that anti-entropy therefore fetches again.
  *
- * <p>A lifetime travels as the remaining time, so it grows by the time that a message waits for a paused member. In a
- * suspend, the monotonic clock stands still, and all lifetimes grow. The wall clock reveals a suspend, but cannot tell it
+ * <p>A lifetime travels as the remaining time, so it grows by the time that a message waits for a paused member or for
+ * the end of an outage. In a suspend, the monotonic clock stands still, and all lifetimes grow. The wall clock reveals a suspend, but cannot tell it
  * from its own error. So it only raises the suspicion, and the correction comes from the other members. The measured
  * time limits that correction.
  */
@@ -31,7 +31,7 @@ public final class SuspectLifetimes {
 
     SuspectLifetimes() {}
 
-    /** Records a pause on the monotonic clock. */
+    /** Records a pause on the monotonic clock, or the silence of a connection. */
     public void addPause(long millis) {
         pausedMillis += millis;
     }
