@@ -16,10 +16,14 @@ public final class NoNodeException extends ReplyException {
 
     /** {@return the failure of a call that finds no running member} In a close of Vert.x, that close replaces the given reason. */
     public static NoNodeException absent(Vertx vertx, String reason) {
-        return new NoNodeException(
-                Deployments.areAllStopping(vertx)
-                        ? "the member has stopped, because Vert.x is closing. It waits up to " + StopOrder.LIMIT_SECONDS
-                                + " s for other verticles, but not for its parent: write your last keys earlier"
-                        : reason);
+        if (!Deployments.areAllStopping(vertx)) {
+            return new NoNodeException(reason);
+        }
+        return new NoNodeException("the member has stopped, because Vert.x is closing. It waits up to "
+                + StopOrder.LIMIT_SECONDS
+                + " s for other verticles, but not for its parent: write your last keys earlier"
+                + Deployments.missingOption()
+                        .map(option -> ". A member that has a parent waits only if Java runs with " + option)
+                        .orElse(""));
     }
 }

@@ -12,10 +12,13 @@ import java.lang.reflect.InaccessibleObjectException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A group of deployments of one Vert.x instance, whose ends can be watched. Thread-safe. */
 public final class Deployments {
+    private static final String PACKAGE = "io.vertx.core.impl.deployment";
+
     private final Vertx vertx;
     private final List<DeploymentContext> group;
 
@@ -32,6 +35,16 @@ public final class Deployments {
     /** Adds a hook that runs after the {@code stop()} or the failed start of a context's verticle. Returns false if it is too late. */
     public static boolean addCloseHook(Context context, Closeable hook) {
         return ((ContextInternal) context).closeFuture().add(hook);
+    }
+
+    /** {@return the option that the JVM lacks to reveal the parents of verticles} Only the module path needs one. */
+    public static Optional<String> missingOption() {
+        Module vertx = Vertx.class.getModule();
+        Module own = Deployments.class.getModule();
+        return vertx.isOpen(PACKAGE, own)
+                ? Optional.empty()
+                : Optional.of("--add-opens " + vertx.getName() + "/" + PACKAGE + "="
+                        + (own.isNamed() ? own.getName() : "ALL-UNNAMED"));
     }
 
     /** {@return whether another verticle has deployed that of a context; false if Vert.x does not reveal it} */
