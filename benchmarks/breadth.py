@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Callable
 
-from servers import Consul, Gossip
+from servers import CHANGES, Consul, Gossip
 
 TURN_SECONDS = 0.15
 WARM_UP_SECONDS = 2
@@ -102,6 +102,25 @@ def beside_polls(name, change, path):
     return Row(name, (*LARGE, "consul"), requests(change), begin, end)
 
 
+def polled_table(name, prefix):
+    """One client keeps a table of 1,000 keys with a long poll, which each write ends."""
+    def hold(server, status, fields, body):
+        if status != 200:
+            raise RuntimeError(f"a long poll of {server.column} has ended with {status}, so the figure is wrong")
+        server.await_change(server.clients[0], server.table_path(prefix), fields)
+        server.settle()
+        return body
+
+    def begin(server):
+        if server.table_size(hold(server, *server.connect().call("GET", server.table_path(prefix)))) != 1000:
+            raise RuntimeError(f"{server.column} does not list 1,000 keys")
+
+    def step(server):
+        server.write(f"{prefix}{next(CHANGES) * 37 % 1000:03}")
+        hold(server, *server.clients[0].response())
+    return Row(name, ("gossip", "consul"), requests(step), begin)
+
+
 def beside_watchers(name, change, kind):
     return Row(name, LARGE, requests(change), lambda server: server.run(f"watch-{kind}"), lambda server: server.run("unwatch"))
 
@@ -138,6 +157,7 @@ ROWS = [
     Row("a poll of the unchanged members", ALL, poll(lambda server: server.members_path)),
     conditional_poll("a poll of the unchanged members with their tag", "/api/v1/members?state=live&on=data"),
     Row("a poll of ten unchanged keys", ALL, poll(lambda server: server.keys_path("tenant/100001"))),
+    polled_table("a write, and the long poll of a table of 1,000 keys that it ends", "tenant/1009"),
     to_streams("a write to 1,000 event streams", "set"),
     to_streams("100 writes to 1,000 event streams", "burst"),
     beside_watchers("an offer beside 1,000 `onProviders` of other services", offer, "providers"),

@@ -52,6 +52,9 @@ class Connection:
 
     def call(self, method, path, headers="", body=""):
         self.send(method, path, headers, body)
+        return self.response()
+
+    def response(self):
         status, fields = self.head()
         if "transfer-encoding" in fields:
             return status, fields, b"".join(iter(self.chunk, b""))
@@ -84,6 +87,9 @@ class Server:
     def connect(self):
         self.clients.append(Connection(self.port))
         return self.clients[-1]
+
+    def hold(self, path):
+        self.await_change(self.connect(), path, self.call("GET", path)[0])
 
     def disconnect(self):
         for client in filter(None, [self.connection, *self.clients]):
@@ -170,12 +176,17 @@ class Gossip(Server):
         body = json.dumps({"metadata": {"build": str(next(CHANGES))}})
         self.call("PUT", f"/api/v1/services/{name}/9000?expires=10m", "Content-Type: application/json\r\n", body)
 
-    def write(self):
-        self.call("PUT", "/api/v1/keys/load", "Content-Type: text/plain\r\n", str(next(CHANGES)))
+    def write(self, key="load"):
+        self.call("PUT", f"/api/v1/keys/{key}", "Content-Type: text/plain\r\n", str(next(CHANGES)))
 
-    def hold(self, path):
-        tag = self.call("GET", path)[0]["etag"]
-        self.connect().send("GET", f"{path}&wait=60s", f"If-None-Match: {tag}\r\n")
+    def table_path(self, prefix):
+        return f"/api/v1/members?state=ready&on=data&keys={prefix}"
+
+    def table_size(self, body):
+        return sum(len(member["values"]) for member in json.loads(body)["members"])
+
+    def await_change(self, client, path, fields):
+        client.send("GET", f"{path}&wait=60s", f"If-None-Match: {fields['etag']}\r\n")
 
     def command(self, name):
         return [*self.java, "-XX:TieredStopAtLevel=1", "io.gossip.cli.Main", name, "--url", f"http://127.0.0.1:{self.port}"]
@@ -229,12 +240,16 @@ class Consul(Server):
         self.put("/v1/catalog/register", {"Node": "measured", "Address": "10.0.1.1", "Service": {
             "Service": name, "Port": 9000, "Meta": {"build": str(next(CHANGES))}}})
 
-    def write(self):
-        self.put("/v1/kv/load", next(CHANGES))
+    def write(self, key="load"):
+        self.put(f"/v1/kv/{key}", next(CHANGES))
 
-    def hold(self, path):
-        index = self.call("GET", path)[0]["x-consul-index"]
-        self.connect().send("GET", f"{path}&wait=5m&index={index}")
+    table_path = keys_path
+
+    def table_size(self, body):
+        return len(json.loads(body))
+
+    def await_change(self, client, path, fields):
+        client.send("GET", f"{path}&wait=5m&index={fields['x-consul-index']}")
 
     def command(self, name):
         words = {"members": ["catalog", "nodes"], "services": ["catalog", "services"], "keys": ["kv", "get", "-recurse"]}[name]
