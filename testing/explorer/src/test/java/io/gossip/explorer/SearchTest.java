@@ -38,7 +38,7 @@ class SearchTest {
 
         assertThat(summary.totals()).contains("1 with verticles");
         assertThat(summary.idleCheckers())
-                .contains(Checker.LONG_POLLS)
+                .contains(Checker.LONG_POLLS, Checker.READY_POLLS)
                 .doesNotContain(Checker.PROVIDERS, Checker.QUORUM);
     }
 

@@ -74,6 +74,8 @@ public enum Checker {
     SUBSCRIBERS,
     /** A table that is built only from {@code gossip.ready} has its member's ready members, and never only some of their initial keys. */
     READY_MEMBERS,
+    /** The same holds for a table that is built only from the long poll of the ready members. */
+    READY_POLLS,
     /** A long poll is held until its data changes, and the poller then has its member's state, also across restarts. */
     LONG_POLLS,
     /** A reader that resumes the event stream gets each event once and in order, or a reset that has a cause, and has its member's state. */
@@ -194,6 +196,7 @@ public enum Checker {
             case CALL_ROUTING -> new CallRules(history, exemptions.faults()).checkChoices();
             case SUBSCRIBERS,
                     READY_MEMBERS,
+                    READY_POLLS,
                     LONG_POLLS,
                     EVENT_STREAMS,
                     BOOTSTRAP,

@@ -51,6 +51,11 @@ final class Poller {
         if (isNews) {
             tag = response.tag();
             rows = route.rows().apply(response.json()).collect(Collectors.toSet());
+            for (Object row : rows) {
+                if (row instanceof Route.Violation(String description)) {
+                    violation = description;
+                }
+            }
         } else if (needless > MAX_NEEDLESS || !List.of(200, 304, 503).contains(response.status())) {
             violation = "was not held with the tag " + tag + ", but got status " + response.status();
         }

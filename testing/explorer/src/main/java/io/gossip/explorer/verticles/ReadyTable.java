@@ -27,9 +27,21 @@ final class ReadyTable {
             IntStream.range(0, 16).mapToObj(i -> INITIAL + i).toList();
 
     record Row(boolean isPaused, Map<String, Object> values) {
+        boolean isPartial() {
+            return values.containsKey(INITIAL_KEYS.getFirst())
+                    && !values.keySet().containsAll(INITIAL_KEYS);
+        }
+
+        /** {@return this row as a poll of a prefix shows it} */
+        Row only(String prefix) {
+            Map<String, Object> shown = new TreeMap<>(values);
+            shown.keySet().removeIf(key -> !key.startsWith(prefix) || ReservedKeys.isReserved(key));
+            return new Row(isPaused, shown);
+        }
+
         static Row of(JsonObject member) {
             return new Row(
-                    member.getBoolean("paused"),
+                    member.getBoolean("paused", false),
                     new TreeMap<>(member.getJsonObject("values").getMap()));
         }
 
@@ -78,10 +90,7 @@ final class ReadyTable {
     }
 
     private @Nullable Row put(NodeIdentity member, Row row) {
-        Set<String> keys = row.values().keySet();
-        require(
-                !keys.contains(INITIAL_KEYS.getFirst()) || keys.containsAll(INITIAL_KEYS),
-                "had only some initial keys of " + member);
+        require(!row.isPartial(), "had only some initial keys of " + member);
         return rows.put(member, row);
     }
 
@@ -102,6 +111,11 @@ final class ReadyTable {
     /** {@return how the table differs from the engine; null if it does not} */
     @Nullable
     String difference(Truth truth) {
+        return difference(expected(truth));
+    }
+
+    /** {@return the ready members of the engine} One whose keys are being fetched again must keep those of this table. */
+    Map<NodeIdentity, Row> expected(Truth truth) {
         Map<NodeIdentity, Row> expected = new HashMap<>();
         Map<String, NodeIdentity> latest = new HashMap<>();
         truth.picture
@@ -120,7 +134,7 @@ final class ReadyTable {
                 expected.put(identity, Row.of(member, truth.isPaused(identity)));
             }
         }
-        return difference(expected);
+        return expected;
     }
 
     @Nullable

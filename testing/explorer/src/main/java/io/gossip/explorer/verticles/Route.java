@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.verticles;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.explorer.check.Checker;
 import io.gossip.explorer.history.ServiceCall;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -15,9 +19,21 @@ import java.util.stream.Stream;
  *
  * @param path ends where a further parameter can follow
  * @param rows reads the data of a response
- * @param expected gives the same rows from the truth
+ * @param expected gives the same rows from the truth, and the ready members that follow from it
+ * @param checker judges its pollers
  */
-record Route(String path, Function<JsonObject, Stream<?>> rows, Function<Truth, Stream<?>> expected) {
+record Route(
+        String path,
+        Function<JsonObject, Stream<?>> rows,
+        BiFunction<Truth, Map<NodeIdentity, ReadyTable.Row>, Stream<?>> expected,
+        Checker checker) {
+    Route(String path, Function<JsonObject, Stream<?>> rows, Function<Truth, Stream<?>> expected) {
+        this(path, rows, (truth, ready) -> expected.apply(truth), Checker.LONG_POLLS);
+    }
+
+    /** A row that no response may have, even if the next one is right. */
+    record Violation(String description) {}
+
     /** The only row of a response with status 503. */
     static final String UNAVAILABLE = "status 503";
 
@@ -25,6 +41,9 @@ record Route(String path, Function<JsonObject, Stream<?>> rows, Function<Truth, 
             members("state=live&on=data&", MemberPicture::isLive),
             members("on=data&", member -> true),
             members("", member -> true),
+            ready("", "on=data&"),
+            ready("k", "on=data&"),
+            ready("", ""),
             keys("on=data&"),
             keys(""),
             new Route(
@@ -65,6 +84,21 @@ record Route(String path, Function<JsonObject, Stream<?>> rows, Function<Truth, 
                                 host(member),
                                 truth.isPaused(member.identity()),
                                 truth.isOverdue(member.identity()))));
+    }
+
+    static Route ready(String prefix, String query) {
+        return new Route(
+                "/api/v1/members?state=ready&keys=" + prefix + "&" + query,
+                json -> Api.objects(json, "members").map(member -> {
+                    ReadyTable.Row row = ReadyTable.Row.of(member);
+                    return row.isPartial()
+                            ? new Violation("had only some initial keys of " + Api.id(member))
+                            : Map.entry(Api.id(member), row);
+                }),
+                (truth, ready) -> ready.entrySet().stream()
+                        .map(member ->
+                                Map.entry(member.getKey(), member.getValue().only(prefix))),
+                Checker.READY_POLLS);
     }
 
     private static String host(JsonObject member) {

@@ -312,16 +312,17 @@ final class Site {
                 .max()
                 .orElse(-1);
         boolean isComplete = discovery().isComplete() || workload.isSettled();
+        Map<NodeIdentity, ReadyTable.Row> ready = subscribers.expectedReady(truth);
         for (Poller poller : sidecar.pollers()) {
             if (poller.asked > blocked) {
                 Route route = poller.route;
                 comparison.add(
-                        Checker.LONG_POLLS,
+                        route.checker(),
                         route.path(),
                         poller.difference(
                                 route.needsCompleteView() && !isComplete
                                         ? Stream.of(Route.UNAVAILABLE)
-                                        : route.expected().apply(truth)));
+                                        : route.expected().apply(truth, ready)));
             }
         }
         if (sidecar.events().asked > blocked && !sidecar.events().isAbsent()) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.explorer.verticles;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.ClusterView;
@@ -84,6 +85,10 @@ final class Subscribers extends VerticleBase {
     Future<?> subscribeLate() {
         late = new Mirror();
         return GossipService.create(vertx, "gossip").snapshot().onSuccess(late::load);
+    }
+
+    Map<NodeIdentity, ReadyTable.Row> expectedReady(Truth truth) {
+        return readyTable("gossip.ready").expected(truth);
     }
 
     void compare(Truth truth, Mirror table, Comparison comparison) {

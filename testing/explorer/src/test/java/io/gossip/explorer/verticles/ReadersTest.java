@@ -145,6 +145,29 @@ class ReadersTest {
         assertThat(poller.difference(Stream.of("old"))).isNotNull();
     }
 
+    /** {@return whether responses that each show the member with one key are valid, and leave it with the key "k"} */
+    private static boolean pollsAreRight(String... keys) {
+        Poller ready = new Poller(Route.ready("", "on=data&"));
+        for (String key : keys) {
+            JsonObject member = JsonObject.of("id", JsonFieldCodec.identity(MEMBER), "values", JsonObject.of(key, "v"));
+            ready.take(
+                    new Api.Response(
+                            200,
+                            key,
+                            JsonObject.of("members", JsonArray.of(member)).encode()),
+                    false);
+        }
+        return ready.difference(Stream.of(Map.entry(MEMBER, new ReadyTable.Row(false, Map.of("k", "v"))))) == null;
+    }
+
+    @Test
+    void aPollerOfReadyMembersNeedsTheLatestKeysAndNeverSeesOnlySomeInitialOnes() {
+        assertThat(pollsAreRight("old", "k")).isTrue();
+        assertThat(pollsAreRight("old")).isFalse();
+        assertThat(pollsAreRight()).isFalse();
+        assertThat(pollsAreRight("initial:0", "k")).isFalse();
+    }
+
     @Test
     void aPollMustBeHeld() {
         IntStream.range(0, 9).forEach(poll -> poller.take(new Api.Response(304, "", ""), true));
