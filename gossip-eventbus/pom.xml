@@ -27,6 +27,12 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-cluster-common</artifactId>
     </dependency>
+    <!-- Jackson Databind 2 and 3 both bring and read these annotations. Without them, the JVM ignores ours. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Needed only by applications that pass a meter registry. -->
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -5,6 +5,7 @@ module io.gossip.eventbus {
     requires transitive io.gossip.common;
     requires transitive io.gossip.transport;
     requires static io.vertx.healthcheck;
+    requires static com.fasterxml.jackson.annotation;
     requires static micrometer.core;
     requires io.netty.common;
 

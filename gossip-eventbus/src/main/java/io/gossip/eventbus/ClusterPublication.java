@@ -14,6 +14,6 @@ public sealed interface ClusterPublication permits MembersPublication, KeysPubli
     /** {@return the id of the cluster} */
     String clusterId();
 
-    /** {@return the publication as JSON, with 64-bit numbers as unsigned integers} */
+    /** {@return the publication as JSON, with 64-bit numbers as unsigned integers} Jackson Databind writes the same. */
     JsonObject toJson();
 }

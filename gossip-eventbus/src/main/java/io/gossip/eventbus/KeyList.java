@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
@@ -21,6 +22,7 @@ public record KeyList(NodeIdentity node, List<KeyMutation> keys) {
     }
 
     /** {@return the reply as JSON} */
+    @JsonValue
     public JsonObject toJson() {
         JsonArray array = new JsonArray();
         keys.forEach(entry -> array.add(JsonFieldCodec.entry(entry)));

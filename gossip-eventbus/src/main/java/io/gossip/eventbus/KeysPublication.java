@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.core.state.KeyChange;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
@@ -33,6 +34,7 @@ public record KeysPublication(
     }
 
     @Override
+    @JsonValue
     public JsonObject toJson() {
         return new JsonObject()
                 .put("sequence", JsonFieldCodec.unsigned(sequence))

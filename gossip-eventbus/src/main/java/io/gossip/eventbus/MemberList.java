@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,6 +20,7 @@ public record MemberList(long sequence, String clusterId, List<MemberSummary> me
     }
 
     /** {@return the reply as JSON} */
+    @JsonValue
     public JsonObject toJson() {
         JsonArray array = new JsonArray();
         members.forEach(member -> array.add(member.toJson()));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gossip.core.event.MemberSnapshot;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
@@ -299,7 +300,8 @@ public final class MemberPicture {
         return known.service();
     }
 
-    /** {@return a summary of the member without its keys} */
+    /** {@return a summary of the member without its keys} Jackson Databind writes the member as this summary. */
+    @JsonValue
     public MemberSummary summary() {
         return new MemberSummary(identity, state, service().orElse(null), keyCount(), maxVersion, lastGcVersion);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
@@ -27,6 +28,7 @@ public record MemberSummary(
         long maxVersion,
         long lastGcVersion) {
     /** {@return the summary as JSON} */
+    @JsonValue
     public JsonObject toJson() {
         return new JsonObject()
                 .put("id", JsonFieldCodec.identity(identity))

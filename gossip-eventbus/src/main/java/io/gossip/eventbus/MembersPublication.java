@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
 import io.vertx.core.json.JsonObject;
@@ -49,6 +50,7 @@ public record MembersPublication(
     }
 
     @Override
+    @JsonValue
     public JsonObject toJson() {
         return new JsonObject()
                 .put("sequence", JsonFieldCodec.unsigned(sequence))

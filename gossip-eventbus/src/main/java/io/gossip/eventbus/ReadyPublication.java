@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gossip.core.internal.keys.ReservedKeys;
 import io.gossip.eventbus.internal.index.ImmutableSortedMemberTable;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
@@ -50,6 +51,7 @@ public record ReadyPublication(
      * {@code {"id":ID,"paused","values":{KEY:VALUE…}}}. The values are the member's own keys, and the reserved keys of its offers.
      * Unchanged members appear only with their ids, so the publication cannot be parsed back.
      */
+    @JsonValue
     public JsonObject toJson() {
         return new JsonObject()
                 .put("cluster_id", clusterId)
