@@ -84,6 +84,7 @@ class ArchitectureTest {
                         "SnapshotJsonWriter",
                         "ClusterChangePublisher",
                         "SnapshotDiffCalculator",
+                        "Difference",
                         "KeyPrefixWatcher");
     }
 

@@ -7,6 +7,8 @@ import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MembersPublication;
 import io.gossip.eventbus.internal.snapshot.ImmutableMemberEntryTable;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /** Estimates the bytes of heap that a change retains while it waits for a reader. */
@@ -17,6 +19,8 @@ public final class Footprint {
     private static final long PUBLICATION_BYTES = 128;
     private static final long CHANGE_BYTES = 96;
     private static final long REFERENCE_BYTES = 4;
+    private static final long CONTAINER_BYTES = 160;
+    private static final long FIELD_BYTES = 64;
     private static final long SNAPSHOT_BYTES = 768;
 
     /** A member's share of the member table and of the service indexes, which a membership change replaces. */
@@ -50,6 +54,23 @@ public final class Footprint {
         return (publication == null ? 0 : of(publication))
                 + SNAPSHOT_BYTES
                 + MEMBER_BYTES * update.picture().members().size();
+    }
+
+    /** Returns the bytes of the objects and arrays of a JSON value. It shares its strings with its publication. */
+    public static long ofTree(Object json) {
+        long bytes = 0;
+        if (json instanceof JsonObject object) {
+            bytes = CONTAINER_BYTES;
+            for (Object value : object.getMap().values()) {
+                bytes += FIELD_BYTES + ofTree(value);
+            }
+        } else if (json instanceof JsonArray array) {
+            bytes = CONTAINER_BYTES;
+            for (Object value : array.getList()) {
+                bytes += REFERENCE_BYTES + ofTree(value);
+            }
+        }
+        return bytes;
     }
 
     /** A change copies its chunk of the key table, and two arrays with an element for each chunk. */

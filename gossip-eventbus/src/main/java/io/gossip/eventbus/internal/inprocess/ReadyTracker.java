@@ -70,9 +70,22 @@ public final class ReadyTracker {
     private Optional<ReadyPublication> compare(SnapshotUpdate update) {
         ImmutableSortedMemberTable former = known;
         known = ImmutableSortedMemberTable.of(update.ready());
+        return compare(update.picture().clusterId(), former, known);
+    }
+
+    /** {@return the difference between the members of two publications} It does not change the tracker. */
+    public Optional<ReadyPublication> between(ReadyPublication before, ReadyPublication after) {
+        return compare(
+                after.clusterId(),
+                ImmutableSortedMemberTable.of(before.members()),
+                ImmutableSortedMemberTable.of(after.members()));
+    }
+
+    private Optional<ReadyPublication> compare(
+            String clusterId, ImmutableSortedMemberTable former, ImmutableSortedMemberTable current) {
         List<MemberPicture> added = new ArrayList<>();
         List<MemberPicture> updated = new ArrayList<>();
-        for (MemberPicture member : known) {
+        for (MemberPicture member : current) {
             int at = former.indexOf(member.identity());
             if (at < 0) {
                 added.add(member);
@@ -81,11 +94,11 @@ public final class ReadyTracker {
             }
         }
         List<MemberPicture> removed = former.stream()
-                .filter(member -> known.indexOf(member.identity()) < 0)
+                .filter(member -> current.indexOf(member.identity()) < 0)
                 .toList();
         return added.isEmpty() && updated.isEmpty() && removed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ReadyPublication(update.picture().clusterId(), added, updated, removed, known));
+                : Optional.of(new ReadyPublication(clusterId, added, updated, removed, current));
     }
 
     private boolean differ(MemberPicture former, MemberPicture member) {

@@ -4,11 +4,8 @@ package io.gossip.eventbus.internal.publication;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.ReadyPublication;
 import io.gossip.eventbus.internal.inprocess.Footprint;
-import io.gossip.eventbus.internal.inprocess.LocalDeliveryOptionsFactory;
 import io.gossip.eventbus.internal.inprocess.ReadyTracker;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
-import io.gossip.eventbus.internal.vertx.BusAddresses;
-import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.Mailbox;
 import io.gossip.transport.internal.vertx.PerVertx;
 import io.vertx.core.Vertx;
@@ -17,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> updates arrive on the node's context, and the executor must run one task at a time.
  */
 public final class ReadyPublisher implements Consumer<SnapshotUpdate> {
-    private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(ReadyPublisher.class);
-
     /** An update, and the last earlier one that had no consumer. */
     private record Step(SnapshotUpdate update, @Nullable SnapshotUpdate unheard) {}
 
@@ -39,10 +33,7 @@ public final class ReadyPublisher implements Consumer<SnapshotUpdate> {
         volatile List<MemberPicture> members = List.of();
     }
 
-    private final Vertx vertx;
-    private final String address;
-    private final Function<ReadyPublication, Object> encode;
-    private final Predicate<String> hasConsumer;
+    private final Topic<ReadyPublication, ReadyPublication> topic; // A publication also has the whole state.
     private final Published published;
     private final Mailbox<Step> mailbox;
     private @Nullable SnapshotUpdate unheard;
@@ -52,10 +43,7 @@ public final class ReadyPublisher implements Consumer<SnapshotUpdate> {
     private @Nullable Step last;
 
     public ReadyPublisher(Vertx vertx, String address, Executor executor, Function<ReadyPublication, Object> encode) {
-        this.vertx = vertx;
-        this.address = address;
-        this.encode = encode;
-        hasConsumer = BusAddresses.withConsumers(vertx.eventBus());
+        topic = Topic.of(vertx, address, encode, ReadyPublisher::difference);
         published = PerVertx.get(vertx, "members at " + address, Published.class, Published::new);
         mailbox = new Mailbox<>(
                 executor, this::read, step -> address, Footprint.MAX_BYTES, step -> Footprint.of(step.update()));
@@ -63,7 +51,7 @@ public final class ReadyPublisher implements Consumer<SnapshotUpdate> {
 
     @Override
     public void accept(SnapshotUpdate update) {
-        if (hasConsumer.test(address)) {
+        if (topic.mayHaveConsumers()) {
             mailbox.add(new Step(update, unheard));
         } else {
             unheard = update;
@@ -82,22 +70,14 @@ public final class ReadyPublisher implements Consumer<SnapshotUpdate> {
         Optional<ReadyPublication> change = tracker.advance(step.update());
         if (before == null && skipped == null && !published.members.isEmpty()) {
             List<MemberPicture> all = step.update().ready();
-            publish(new ReadyPublication(step.update().picture().clusterId(), all, List.of(), published.members, all));
-        } else {
-            change.ifPresent(this::publish);
+            change = Optional.of(
+                    new ReadyPublication(step.update().picture().clusterId(), all, List.of(), published.members, all));
         }
+        change.ifPresent(publication -> topic.publish(publication, Footprint.of(step.update()), publication));
         published.members = tracker.members();
     }
 
-    private void publish(ReadyPublication change) {
-        try {
-            vertx.eventBus().publish(address, encode.apply(change), LocalDeliveryOptionsFactory.options());
-        } catch (RuntimeException failure) {
-            LOGGER.log(
-                    System.Logger.Level.ERROR,
-                    "Could not send a publication to " + address + ", so its subscribers have missed a change."
-                            + " Check the exception for a failing event bus interceptor; no action is needed during shutdown",
-                    failure);
-        }
+    private static List<ReadyPublication> difference(ReadyPublication before, ReadyPublication after) {
+        return new ReadyTracker("").between(before, after).stream().toList();
     }
 }

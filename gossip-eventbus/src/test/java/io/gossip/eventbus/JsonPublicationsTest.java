@@ -3,20 +3,17 @@ package io.gossip.eventbus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.eventbus.internal.inprocess.GossipAddresses;
-import io.gossip.eventbus.internal.publication.JsonRepublisher;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class JsonRepublisherTest {
+class JsonPublicationsTest {
     private final InMemoryCluster cluster = new InMemoryCluster();
 
     @AfterEach
@@ -58,29 +55,6 @@ class JsonRepublisherTest {
         assertThat(ofType(readUpToLast, KeysPublication.class)).isEqualTo(ofType(upToLast, KeysPublication.class));
         assertThat(ofType(readUpToLast, MembersPublication.class))
                 .isEqualTo(ofType(upToLast, MembersPublication.class));
-    }
-
-    @Test
-    void skipsToTheLatestPublicationWhileItsWorkerIsBlocked() {
-        List<Long> sequences = new CopyOnWriteArrayList<>();
-        cluster.vertx
-                .eventBus()
-                .<JsonObject>localConsumer(
-                        "a.keys.json", message -> sequences.add(message.body().getLong("sequence")));
-        CompletableFuture<Boolean> released = new CompletableFuture<>();
-        String value = "v".repeat(60_000);
-
-        cluster.vertx.runOnContext(nothing -> {
-            cluster.vertx.executeBlocking(released::get);
-            JsonRepublisher republisher = new JsonRepublisher(cluster.vertx, new GossipAddresses("a"));
-            for (int sequence = 1; sequence <= 700; sequence++) {
-                republisher.accept(Samples.keys(sequence, Samples.A, Samples.set("k", value, sequence)));
-            }
-            released.complete(true);
-        });
-
-        Waiting.until(() -> sequences.contains(700L), () -> "the last publication is missing");
-        assertThat(sequences).containsExactly(700L);
     }
 
     @Test

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-package io.gossip.eventbus.internal.view;
+package io.gossip.eventbus.internal.inprocess;
 
 import io.gossip.core.event.MemberState;
 import io.gossip.core.identity.NodeIdentity;
@@ -16,29 +16,32 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Computes the fewest publications that lead from one snapshot to another. They keep handlers up to date when the view
- * skips publications or a member's keys are reset.
+ * Computes the fewest publications that lead from one snapshot to another. They keep handlers up to date when a view or a
+ * consumer skips publications or a member's keys are reset.
  */
-final class SnapshotDiffCalculator {
+public final class SnapshotDiffCalculator {
     private static final Comparator<KeyChange> BY_VERSION =
             Comparator.comparing(KeyChange::version, Long::compareUnsigned);
 
     private SnapshotDiffCalculator() {}
 
     /**
-     * Returns the membership changes with the later snapshot's sequence number, or empty if there are none. As in the
+     * Returns the membership changes with the later snapshot's sequence number, or empty if not even a pause has changed. As in the
      * node's own events, a live member is never just removed. The snapshots do not tell how it ended, so it counts as dead.
      */
-    static Optional<MembersPublication> members(ClusterPicture before, ClusterPicture after) {
+    public static Optional<MembersPublication> members(ClusterPicture before, ClusterPicture after) {
         List<NodeIdentity> joined = new ArrayList<>();
         List<NodeIdentity> alive = new ArrayList<>();
         List<NodeIdentity> dead = new ArrayList<>();
         List<NodeIdentity> left = new ArrayList<>();
+        boolean pauses = false;
         for (MemberPicture member : after.members()) {
             Optional<MemberPicture> known = before.member(member.identity());
             if (known.isEmpty()) {
                 joined.add(member.identity());
             }
+            pauses |= known.filter(old -> old.isPaused() != member.isPaused() || old.isOverdue() != member.isOverdue())
+                    .isPresent();
             MemberState state = known.map(MemberPicture::state).orElse(MemberState.DEAD); // new members start as dead
             if (member.state() != state) {
                 switch (member.state()) {
@@ -57,7 +60,7 @@ final class SnapshotDiffCalculator {
                 }
             }
         }
-        if (joined.isEmpty() && alive.isEmpty() && dead.isEmpty() && left.isEmpty() && removed.isEmpty()) {
+        if (!pauses && joined.isEmpty() && alive.isEmpty() && dead.isEmpty() && left.isEmpty() && removed.isEmpty()) {
             return Optional.empty();
         }
         List<NodeIdentity> live =
@@ -67,9 +70,12 @@ final class SnapshotDiffCalculator {
     }
 
     /** Returns one publication for each member of the later snapshot whose keys have changed. */
-    static List<KeysPublication> keys(ClusterPicture before, ClusterPicture after) {
+    public static List<KeysPublication> keys(ClusterPicture before, ClusterPicture after) {
         List<KeysPublication> publications = new ArrayList<>();
         for (MemberPicture member : after.members()) {
+            if (before.member(member.identity()).filter(member::equals).isPresent()) {
+                continue;
+            }
             KeysPublication publication = keys(before, after, member);
             if (!publication.changes().isEmpty()) {
                 publications.add(publication);
@@ -79,7 +85,7 @@ final class SnapshotDiffCalculator {
     }
 
     /** Returns the changes to one member's keys without a reset. Keys that have disappeared are reported as expired. */
-    static KeysPublication keys(ClusterPicture before, ClusterPicture after, MemberPicture member) {
+    public static KeysPublication keys(ClusterPicture before, ClusterPicture after, MemberPicture member) {
         List<KeyMutation> old =
                 before.member(member.identity()).map(MemberPicture::entries).orElse(List.of());
         return new KeysPublication(
