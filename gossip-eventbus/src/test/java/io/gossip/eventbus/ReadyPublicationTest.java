@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Feeds the snapshots of a scripted node to the readers of the ready members. */
 class ReadyPublicationTest {
@@ -86,6 +88,28 @@ class ReadyPublicationTest {
         step();
 
         assertThat(take()).containsExactly("+b{first=1, last=2}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReaderThatSkipsOnlyTheEndOfATransferStillAddsTheMember(boolean isReset) {
+        NodeIdentity other = new NodeIdentity("c", 1, B.gossipAddress());
+        copies.put(B, Copy.FILLING);
+        copies.put(other, Copy.FILLING);
+        step(Samples.joined(++sequence, B), Samples.joined(++sequence, other));
+        SnapshotUpdate seen = latest();
+        ReadyTracker tracker = new ReadyTracker("");
+        tracker.advance(seen);
+
+        copies.remove(B);
+        step();
+        step(new KeysPublication(++sequence, "c", other, isReset, 1, 0, List.of(set("k", "v", 1))));
+        tracker.advance(latest()).ifPresent(received::add);
+
+        assertThat(take()).containsExactly("+b{}");
+        assertThat(latest().tellsAllSince(seen))
+                .as("a view reports the skip as a reset, which also ends the polls")
+                .isEqualTo(isReset);
     }
 
     @Test

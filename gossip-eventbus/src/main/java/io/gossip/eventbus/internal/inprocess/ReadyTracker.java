@@ -41,13 +41,16 @@ public final class ReadyTracker {
     public Optional<ReadyPublication> advance(SnapshotUpdate update) {
         SnapshotUpdate before = seen;
         seen = update;
-        if (before != null && update.follows(before) && update.publication() instanceof KeysPublication keys) {
+        if (before != null
+                && update.tellsAllSince(before)
+                && update.publication() instanceof KeysPublication keys
+                && !keys.reset()) {
             int at = known.indexOf(keys.node());
             MemberPicture member = update.ready(keys.node()).orElse(null);
             if (at < 0 && member == null) {
                 return Optional.empty();
             }
-            if (at >= 0 && member != null && !keys.reset()) {
+            if (at >= 0 && member != null) {
                 return replace(at, member, keys);
             }
         }

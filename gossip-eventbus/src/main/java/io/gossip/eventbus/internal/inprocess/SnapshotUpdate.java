@@ -4,6 +4,7 @@ package io.gossip.eventbus.internal.inprocess;
 import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
+import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MemberPicture;
 import java.util.List;
 import java.util.Map;
@@ -59,5 +60,11 @@ public record SnapshotUpdate(
     /** Returns whether this update directly follows the given one, with no publication missed. */
     public boolean follows(SnapshotUpdate seen) {
         return publication != null && member == seen.member && picture.sequence() == seen.picture.sequence() + 1;
+    }
+
+    /** Like {@link #follows}, but false for a write after a missed end of a transfer, because its readers look only at its keys. */
+    public boolean tellsAllSince(SnapshotUpdate seen) {
+        boolean isWrite = publication instanceof KeysPublication keys && !keys.reset();
+        return follows(seen) && (!isWrite || unsettled.equals(seen.unsettled));
     }
 }
