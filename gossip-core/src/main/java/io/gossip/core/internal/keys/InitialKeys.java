@@ -12,6 +12,9 @@ import java.util.Map;
  * for the whole. A mark at the end is not enough, because its absence could also mean a Rust member. So the node writes {@link
  * ReservedKeys#INITIAL_KEYS} first, and {@link ReservedKeys#CAN} follows the initial keys anyway. Keys arrive in version order, so a copy
  * with the first mark and without the second is unfinished. Other implementations replicate the mark like any key.
+ *
+ * <p>The mark costs the version 1. Without it, a reader would have to hear every member that lacks {@code CAN} directly, which delays
+ * each Rust member by rounds in proportion to the cluster's size.
  */
 public final class InitialKeys {
     /** A key and value of this size fit into one packet on any network. */
