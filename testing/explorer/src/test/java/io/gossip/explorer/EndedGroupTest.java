@@ -190,6 +190,32 @@ class EndedGroupTest {
         });
     }
 
+    /** Gossip passes a silent member on for half the grace period, so only the member with the directory can tell of the group. */
+    @Test
+    void aMemberThatHasNotStoredItsGroupPreventsASecondOne() {
+        Fleet.run(SEED, fleet -> {
+            fleet.options.setDeadNodeGraceMillis(ofMinutes(10).toMillis());
+            form(fleet, Bystander.NONE, 3);
+            Member minority = fleet.data.get(0);
+            String group = fleet.group(minority).group();
+            List<Member> majority = fleet.data.subList(1, 3);
+            fleet.simulation
+                    .network()
+                    .partition(majority.stream().map(Member::host).toList());
+            majority.clear();
+            fleet.simulation.sleep(ofSeconds(20));
+            fleet.options.setConsistentDataDir(DurableCluster.DIRECTORY);
+            fleet.start(1, 0);
+            fleet.data.removeFirst().host().powerOff();
+            fleet.simulation.sleep(ofMinutes(6));
+
+            fleet.start(2, 0);
+            fleet.simulation.sleep(ofMinutes(1));
+
+            assertThat(fleet.data).map(member -> fleet.group(member).group()).containsOnly(group);
+        });
+    }
+
     @Test
     void aDirectoryThatIsAddedAfterTheCrashKeepsWhatTheLastVoterRestarts() {
         Fleet.run(SEED, fleet -> {

@@ -138,7 +138,7 @@ public final class GroupFates {
     }
 
     /** {@return whether a group can never have a quorum again} */
-    private boolean isLost(String group) {
+    public boolean isLost(String group) {
         return doubts(group).filter(List::isEmpty).isPresent();
     }
 
