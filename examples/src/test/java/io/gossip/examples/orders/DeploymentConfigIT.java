@@ -295,6 +295,24 @@ class DeploymentConfigIT {
                 "gossip.read-token-file in the deployment configuration");
     }
 
+    @Test
+    void optionsFromCodeCannotIgnoreAnInvalidProtectionOfTheObject() {
+        GossipOptions open = new GossipOptions();
+        open.getNode().setListenAddress(NETWORK).setPlain(PlainDatagrams.SEND);
+        GossipWebOptions withoutTls = new GossipWebOptions().setHost("192.0.2.1");
+        withoutTls.getSecurity().setTokens(List.of(new AccessToken("in-code-0123456789", TokenRole.READ)));
+
+        for (Object invalid : List.of("${FILE}", JsonArray.of(path("secrets")), JsonObject.of("path", "a"))) {
+            assertThat(failure(deploy(new GossipVerticle(open), gossip("secret-file", invalid))))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("secret-file");
+            assertThat(failure(deploy(new GossipWebVerticle(withoutTls), gossip("tls-cert", invalid))))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("tls-cert");
+        }
+        assertReachesItsBind(new GossipVerticle(open), gossip("fanout", "many", "colour", "red"));
+    }
+
     private void assertRefused(Deployable verticle, String key, Object value, String protection) {
         assertThat(failure(deploy(verticle, gossip("gossip-addr", NETWORK, "listen-addr", NETWORK, key, value))))
                 .isInstanceOf(IllegalArgumentException.class)

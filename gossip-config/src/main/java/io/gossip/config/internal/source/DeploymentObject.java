@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +25,17 @@ import org.jspecify.annotations.Nullable;
  * the guess cannot be undone there: the cluster id {@code 007} arrives as 7, and the zone {@code 1.10} as 1.1.
  *
  * @param settings the valid settings
- * @param errors one line for each of the others
+ * @param mistakes the errors in the others
  */
-public record DeploymentObject(List<RawSetting> settings, List<String> errors) {
+public record DeploymentObject(List<RawSetting> settings, List<Mistake> mistakes) {
+    /**
+     * An error in the object.
+     *
+     * @param key the name directly below the object, which may be unknown; empty if there is no object
+     * @param message one line
+     */
+    public record Mistake(String key, String message) {}
+
     /** The name of the object. */
     public static final String NAME = "gossip";
 
@@ -34,7 +44,15 @@ public record DeploymentObject(List<RawSetting> settings, List<String> errors) {
     /** Copies the lists. */
     public DeploymentObject {
         settings = List.copyOf(settings);
-        errors = List.copyOf(errors);
+        mistakes = List.copyOf(mistakes);
+    }
+
+    /** {@return the messages about the keys with some names} */
+    public List<String> errors(Predicate<String> keys) {
+        return mistakes.stream()
+                .filter(mistake -> keys.test(mistake.key()))
+                .map(Mistake::message)
+                .toList();
     }
 
     /** {@return whether a configuration has the object} It may be flattened to names such as {@code gossip.seed}, as properties are. */
@@ -50,12 +68,14 @@ public record DeploymentObject(List<RawSetting> settings, List<String> errors) {
      */
     public static DeploymentObject read(JsonObject config, ConfigKeyCatalog keys, Properties properties) {
         List<RawSetting> settings = new ArrayList<>();
-        List<String> errors = new ArrayList<>();
+        List<Mistake> mistakes = new ArrayList<>();
         TreeMap<String, Object> values = new TreeMap<>();
         switch (config.getValue(NAME)) {
             case null -> {}
             case JsonObject object -> flatten(NAME, object, values);
-            default -> errors.add(NAME + PLACE + " must be an object, such as {\"seed\": \"shop-members:7280\"}");
+            default ->
+                mistakes.add(new Mistake(
+                        "", NAME + PLACE + " must be an object, such as {\"seed\": \"shop-members:7280\"}"));
         }
         config.stream()
                 .filter(field -> field.getKey().startsWith(ConfigKey.PROPERTY_PREFIX))
@@ -67,12 +87,13 @@ public record DeploymentObject(List<RawSetting> settings, List<String> errors) {
             String name = path.substring(ConfigKey.PROPERTY_PREFIX.length());
             Optional<ConfigKey> key = keys.find(name);
             if (key.isEmpty()) {
-                errors.add(NAME + PLACE + ": " + keys.unknownKeyError(name));
+                mistakes.add(new Mistake(
+                        name.replaceFirst("(?s)\\..*", ""), NAME + PLACE + ": " + keys.unknownKeyError(name)));
             } else {
-                add(key.get(), value, settings, errors);
+                add(key.get(), value, settings, error -> mistakes.add(new Mistake(name, error)));
             }
         });
-        return new DeploymentObject(settings, errors);
+        return new DeploymentObject(settings, mistakes);
     }
 
     private static void flatten(String path, @Nullable Object value, TreeMap<String, Object> values) {
@@ -83,7 +104,7 @@ public record DeploymentObject(List<RawSetting> settings, List<String> errors) {
         }
     }
 
-    private static void add(ConfigKey key, Object value, List<RawSetting> settings, List<String> errors) {
+    private static void add(ConfigKey key, Object value, List<RawSetting> settings, Consumer<String> errors) {
         SettingOrigin origin = new SettingOrigin(SettingOrigin.Kind.OPTION, key.property() + PLACE);
         Iterable<Object> items =
                 value instanceof JsonArray array && key.shape() == ConfigKey.Shape.LIST ? array : List.of(value);
@@ -91,13 +112,13 @@ public record DeploymentObject(List<RawSetting> settings, List<String> errors) {
         for (Object item : items) {
             String text = text(key, item);
             if (text == null) {
-                errors.add(origin.describe(key) + ": expected " + key.expected() + ", got " + describe(item));
+                errors.accept(origin.describe(key) + ": expected " + key.expected() + ", got " + describe(item));
                 return;
             }
             texts.addAll(text.isBlank() ? List.of("") : ListValueSplitter.unquoteAndSplit(key, text.strip()));
         }
         RawSetting setting = new RawSetting(key, texts, origin);
-        errors.addAll(setting.errors());
+        setting.errors().forEach(errors);
         if (setting.errors().isEmpty()) {
             settings.add(setting);
         }

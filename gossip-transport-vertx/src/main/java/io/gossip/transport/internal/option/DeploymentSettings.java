@@ -61,9 +61,9 @@ public final class DeploymentSettings {
         }
     }
 
-    /** {@return whether nothing valid is set} */
+    /** {@return whether nothing is set, not even wrongly} */
     public boolean isEmpty() {
-        return object.settings().isEmpty();
+        return object.settings().isEmpty() && object.mistakes().isEmpty();
     }
 
     /**
@@ -72,7 +72,7 @@ public final class DeploymentSettings {
      * @throws IllegalArgumentException with all errors in the object
      */
     public ApplicationSettings applyTo(ApplicationSettings ofProcess) {
-        require(object.errors());
+        require(object.errors(key -> true));
         for (RawSetting setting : object.settings()) {
             ofProcess
                     .configuration()
@@ -107,9 +107,10 @@ public final class DeploymentSettings {
      * with the deployment configuration. Blocks if a settings file is named.
      *
      * @param names the keys that protect the server
-     * @throws IllegalArgumentException as {@link ApplicationSettings#protections} does
+     * @throws IllegalArgumentException as {@link ApplicationSettings#protections} does, also for an error in the object
      */
     public List<List<RawSetting>> baselines(ProcessSettings process, Set<String> names) {
+        require(object.errors(names::contains));
         ApplicationSettings ofProcess = ApplicationSettings.of(process);
         return isEmpty()
                 ? List.of(ofProcess.protections(names))
