@@ -94,6 +94,24 @@ class LastKeyTest {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"VERTICLE", "MANAGER"})
+    void aRegisteredServiceIsNotListedDuringALongWait(Kind kind) {
+        run(kind, app -> {
+            app.deploy(parentOf(
+                    app.member(),
+                    onStop(vertx -> vertx.timer(8_000)),
+                    context -> registry(app.process).register("storage", 0, "10.0.0.9:8080")));
+            assertThat(registry(app.observer).providers("storage")).hasSize(1);
+
+            app.process.stop();
+            app.cluster.sleep(2_000);
+
+            assertThat(app.seen("host1").isLive()).isTrue();
+            assertThat(registry(app.observer).providers("storage")).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void twoMembersWaitNeitherForEachOtherNorForAnAncestorOfEither(boolean shareParent) {
         run(Kind.VERTICLE, app -> {

@@ -41,6 +41,9 @@ public final class StopOrder {
     private static final long LIMIT_MILLIS = LIMIT_SECONDS * 1_000;
     private static final long POLL_MILLIS = 10;
 
+    /** A shorter wait changes nothing for the other members, because the leave follows so soon. */
+    private static final long BRIEF_MILLIS = 250;
+
     /** Covers the wait and the leave. A member never stops if a child of its own has failed to. */
     private static final long GUARD_MILLIS = 2 * LIMIT_MILLIS;
 
@@ -95,14 +98,18 @@ public final class StopOrder {
         }
     }
 
-    /** {@return succeeds when a member may stop} Unless Vert.x is closing, it has succeeded already. */
-    public Future<Void> awaitTurn(Context member) {
+    /**
+     * {@return succeeds when a member may stop} Unless Vert.x is closing, it has succeeded already.
+     *
+     * @param onDelay runs once if the wait is not brief
+     */
+    public Future<Void> awaitTurn(Context member, Runnable onDelay) {
         if (!last.containsKey(member) || !isClosingInOrder()) {
             return Future.succeededFuture();
         }
         Deployments others = Deployments.independentOf(vertx, last.keySet());
         LastingContext loop = LastingContext.beside(member);
-        return loop.call(() -> await(others, loop));
+        return loop.call(() -> await(others, loop, onDelay));
     }
 
     /** After {@code System.exit} on a thread of Vert.x, some verticles never stop, and the process must not wait for them. */
@@ -110,13 +117,15 @@ public final class StopOrder {
         return Deployments.areAllStopping(vertx) && !BlockedClose.isUnderWay(vertx);
     }
 
-    private Future<Void> await(Deployments others, LastingContext loop) {
+    private Future<Void> await(Deployments others, LastingContext loop, Runnable onDelay) {
         Supplier<List<String>> awaited = () -> isClosingInOrder() ? others.running() : List.of();
+        TimerHandle delayed = loop.setTimer(BRIEF_MILLIS, onDelay);
         TimerHandle notice = loop.setTimer(NOTICE_MILLIS, () -> log(Level.INFO, DELAYED, awaited.get()));
         // The limit of a poll counts turns, which take longer on a busy machine.
         return loop.within(LIMIT_MILLIS, loop.poll(() -> awaited.get().isEmpty(), POLL_MILLIS, LIMIT_MILLIS))
                 .otherwiseEmpty()
                 .andThen(ended -> {
+                    delayed.cancel();
                     notice.cancel();
                     log(Level.WARNING, GIVEN_UP, awaited.get());
                 });
