@@ -134,6 +134,24 @@ class RoutedCallTest {
     }
 
     @Test
+    void aKeyDoesNotWaitBehindTheRequestsThatNameItsUnreachableOwner() {
+        run(rig -> {
+            List<Server> owners = rig.owners("k");
+            ServiceProvider first = rig.services.owner("carts", "k").orElseThrow();
+            owners.getFirst().member.host().block(Port.BUS);
+            rig.connect(new PoolOptions());
+            List<Future<String>> named = Stream.generate(
+                            () -> rig.send(plain().setServer(first).setTimeout(60_000)))
+                    .limit(20)
+                    .toList();
+            rig.cluster.sleep(500);
+
+            assertThat(rig.answer(keyed("k"))).isEqualTo(owners.get(1).name);
+            assertThat(named).noneMatch(Future::isComplete);
+        });
+    }
+
+    @Test
     void aNamedProviderIsTheOnlyOneThatIsTried() {
         run(rig -> {
             List<ServiceProvider> providers = rig.services.providers("carts");
