@@ -7,6 +7,7 @@ import static io.gossip.explorer.OfferCluster.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.eventbus.ClusterPicture;
+import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.Offer;
 import io.gossip.eventbus.OfferOptions;
@@ -18,6 +19,7 @@ import io.gossip.eventbus.internal.index.OfferKey;
 import io.gossip.eventbus.internal.index.OfferStatus;
 import io.gossip.eventbus.internal.index.Selection;
 import io.gossip.eventbus.internal.index.StatesKey;
+import io.gossip.eventbus.internal.inprocess.GossipAddresses;
 import io.gossip.eventbus.internal.inprocess.InProcessSnapshotPublisher;
 import io.gossip.explorer.OfferCluster.Kind;
 import io.gossip.junit.internal.simulation.Host;
@@ -117,6 +119,28 @@ class OfferStatesTest {
             cluster.call(provider, vertx -> OfferCluster.service(provider).delete("warm"));
             cluster.sleep(1_000);
             assertThat(registry(reader).providers("a")).isEmpty();
+        });
+    }
+
+    @Test
+    void requiredKeysHoldBackTheOffersOfEveryPrefixOfTheirNode() {
+        OfferCluster.run(cluster -> {
+            Member reader = cluster.add();
+            Host host = cluster.host();
+            Member provider =
+                    cluster.start(host.startVertx(), cluster.options(host).setRequiredKeys(List.of("warm")));
+            cluster.deploy(provider, new GossipVerticle(new GossipOptions().setAddressPrefix("admin"), node(provider)));
+            cluster.call(
+                    provider,
+                    vertx -> Discovery.of(vertx, new GossipAddresses("admin"))
+                            .offers()
+                            .lease("a", 80, new OfferOptions(), Duration.ofMinutes(1)));
+            cluster.sleep(3_000);
+            assertThat(states(reader)).containsExactly("a starting: its member lacks a required key");
+
+            cluster.call(provider, vertx -> OfferCluster.service(provider).set("warm", ""));
+            cluster.sleep(1_000);
+            assertThat(states(reader)).containsExactly("a ready");
         });
     }
 
