@@ -22,6 +22,7 @@ import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.ext.web.Router;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -155,12 +156,13 @@ public final class ShardedSearch {
             return Future.all(results).map(all -> all.list());
         }
 
-        /** An indexer can stop between the lookup and the call. It is then no longer part of the service. */
+        /** An indexer can stop between the lookup and the call. It is then no longer part of the service, and gets no request. */
         private Future<String> searchAt(HttpClient search, ServiceProvider provider) {
             return get(search, new RequestOptions().setURI("/search").setServer(provider))
-                    .recover(failure -> services.providers(SERVICE).contains(provider)
-                            ? Future.failedFuture(failure)
-                            : Future.succeededFuture(provider.member().nodeId() + " has gone"));
+                    .recover(failure -> failure instanceof ConnectException
+                                    && !services.providers(SERVICE).contains(provider)
+                            ? Future.succeededFuture(provider.member().nodeId() + " has gone")
+                            : Future.failedFuture(failure));
         }
 
         private static Future<String> get(HttpClient search, RequestOptions options) {

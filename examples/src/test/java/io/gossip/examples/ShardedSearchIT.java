@@ -39,11 +39,11 @@ final class ShardedSearchIT {
         poller.awaitLatest("table: ", """
                 {"shard:1": ["a", "c"], "shard:2": ["a", "b"], "shard:3": ["b", "c"]}""");
 
-        restart(a, "1");
+        restart(a, coordinator, "[b searched 2 shards, c searched 2 shards]", "1");
         coordinator.awaitLatest("results: ", "[a searched 1 shards, b searched 2 shards, c searched 2 shards]");
-        restart(b, "2", "3", "4");
+        restart(b, coordinator, "[a searched 1 shards, c searched 2 shards]", "2", "3", "4");
         coordinator.awaitLatest("results: ", "[a searched 1 shards, b searched 3 shards, c searched 2 shards]");
-        restart(c, "4");
+        restart(c, coordinator, "[a searched 1 shards, b searched 3 shards]", "4");
         coordinator.awaitLatest("results: ", "[a searched 1 shards, b searched 3 shards, c searched 1 shards]");
 
         coordinator.awaitLatest("table: ", "{shard:1=[a], shard:2=[b], shard:3=[b], shard:4=[b, c]}");
@@ -58,9 +58,10 @@ final class ShardedSearchIT {
         assertThat(coordinator.printed("failed: ")).isEmpty();
     }
 
-    private void restart(Part indexer, String... shards) {
+    private void restart(Part indexer, Part coordinator, String resultsMeanwhile, String... shards) {
         indexer.terminate();
         indexer.awaitEnd();
+        coordinator.awaitLatest("results: ", resultsMeanwhile);
         member(0, indexer.name(), shards);
     }
 

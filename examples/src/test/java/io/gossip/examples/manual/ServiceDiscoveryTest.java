@@ -321,9 +321,10 @@ class ServiceDiscoveryTest {
                         .timeout(5_000)
                         .send()
                         .map(response -> response.bodyAsString())
-                        .recover(failure -> services.providers("orders").contains(provider)
-                                ? Future.failedFuture(failure)
-                                : Future.succeededFuture("gone")))
+                        .recover(failure -> failure instanceof ConnectException
+                                        && !services.providers("orders").contains(provider)
+                                ? Future.succeededFuture("gone")
+                                : Future.failedFuture(failure)))
                 .toList();
         return Future.all(answers);
     }
