@@ -149,7 +149,12 @@ final class ExpiryRules {
     static @Nullable Reason forStaleRead(
             Life writer, Life reader, double from, double to, History history, Exemptions exemptions) {
         Reason reason = forTransfer(writer, reader, from, to, false, history, exemptions);
-        return reason == Reason.CUT_OFF ? exemptions.majorities.forStaleRead(writer, reader, from, to) : reason;
+        if (reason != Reason.CUT_OFF) {
+            return reason;
+        }
+        return exemptions.joins.areStrangers(reader, writer, from)
+                ? Reason.STRANGERS
+                : exemptions.majorities.forStaleRead(writer, reader, from, to);
     }
 
     /** {@return why an entry or its removal may have reached the reader late, or never} Any member may have passed it on. */
