@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.cluster.GossipSessionStore;
 import io.gossip.common.internal.status.Health;
+import io.gossip.junit.Fault;
 import io.gossip.junit.internal.simulation.Member;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Session;
@@ -167,6 +168,36 @@ class MapPairTest {
 
             assertThat(visitors.failures).isEmpty();
             assertThat(Duration.ofNanos(visitors.longestNanos)).isPositive().isLessThan(ofMillis(ROLLING_MILLIS));
+        });
+    }
+
+    /** The absent member knows only the two that have left, and learns of that from their successors. */
+    @ParameterizedTest(name = "seed {0}, paused: {1}")
+    @CsvSource({"1, false", "2, false", "3, false", "1, true", "2, true", "3, true"})
+    void aLogoutHoldsAtAMemberThatMissesTheReplacementOfBothOthers(long seed, boolean isPaused) {
+        Fleet.run(seed, fleet -> {
+            fleet.start(3, 0);
+            Member absent = fleet.data.removeFirst();
+            String session = logIn(fleet, absent);
+            Fault outage =
+                    isPaused ? absent.pause() : fleet.simulation.network().partition(List.of(absent.host()));
+            outage.endAfter(ofSeconds(29));
+            Future<Void> pending = isPaused ? Future.succeededFuture() : logOut(absent, "another");
+            fleet.simulation.await(logOut(fleet.data.getFirst(), session));
+            for (int i = 0; i < 2; i++) {
+                fleet.start(1, 0);
+                fleet.simulation.await(fleet.data.removeFirst().stop());
+            }
+            assertThat(isPaused || !pending.isComplete()).isTrue();
+
+            List<Future<Session>> reads = new ArrayList<>();
+            for (int i = 0; i < 350; i++) {
+                reads.add(absent.call(vertx -> GossipSessionStore.create(vertx).get(session)));
+                fleet.simulation.sleep(ofMillis(100));
+            }
+
+            fleet.simulation.await(pending);
+            assertThat(reads).map(fleet.simulation::await).containsOnlyNulls();
         });
     }
 

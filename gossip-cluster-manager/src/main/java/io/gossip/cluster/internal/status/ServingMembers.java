@@ -148,6 +148,12 @@ public record ServingMembers(List<Peer> others) {
         return present > lostTogether && latest > RECENT_MILLIS ? List.of() : identities(silent.stream());
     }
 
+    /** {@return the members that others have named within the last minute, and that have not been live yet} */
+    public List<NodeIdentity> newlyNamed() {
+        return identities(
+                others.stream().filter(peer -> peer.contact == Contact.UNHEARD && peer.contactMillis <= RECENT_MILLIS));
+    }
+
     /**
      * {@return the members that this one does not see on the bus, although a witness may} A witness vouches for those that it names. If
      * it counts more members than this one can identify as ready, it vouches for all that could be the missing ones. So a joining member
