@@ -28,7 +28,7 @@ public final class Exemptions {
         UNKNOWN_WRITER,
         /** A fault or a crash hit the link between this member and one that it needed. */
         CUT_OFF,
-        /** The reader had not heard from the writer for over 30 s, after which both sides of a partition work without each other. */
+        /** The reader had not heard from the writer for over 30 s, or the writer from the reader and its majority, after which both sides of a partition work without each other. */
         LONG_PARTITION,
         /** A firewall between two members reset their connections and rejected their packets, which looks like a crash. This never excuses a second group. */
         REJECTED,

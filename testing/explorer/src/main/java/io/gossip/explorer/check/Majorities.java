@@ -63,7 +63,8 @@ final class Majorities {
                 Join join = new Join(newcomer, source);
                 if (source.ready < newcomer.ready
                         && source.ended > newcomer.started
-                        && faults.areConnected(source, newcomer, newcomer.ready, newcomer.ready)
+                        && !faults.areSeparated(source, newcomer, newcomer.ready, newcomer.ready)
+                        && source.meeting(newcomer) <= newcomer.ready + History.SAMPLE_MILLIS
                         && isStranded(join, newcomer.started, newcomer.ready)) {
                     strandedJoins.add(join);
                     answers.clear();
@@ -185,6 +186,16 @@ final class Majorities {
         }
         List<Life> ofWriter = counted(writer, from, to);
         List<Life> ofReader = counted(reader, from, to);
+        // A majority that was frozen resumes behind a partition, after the writer has gone on without it.
+        if (isLongPartition(writer, reader, from, to)
+                && faults.areSeparated(writer, reader, to, to)
+                && 2
+                                * ofReader.stream()
+                                        .filter(other -> !ofWriter.contains(other))
+                                        .count()
+                        > ofReader.size()) {
+            return Reason.LONG_PARTITION;
+        }
         long disputed = history.dataLives().stream()
                 .filter(other -> !other.equals(writer) && !other.equals(reader) && other.started <= to)
                 .filter(other ->

@@ -89,6 +89,20 @@ class MajorityRulesTest extends ForgedHistory {
     }
 
     @Test
+    void aLongPauseExcusesOnlyAMajorityThatResumesBehindAPartition() {
+        disturb(Action.PAUSE, 2, 0, 40, 45);
+        disturb(Action.PAUSE, 3, 0, 40, 45);
+        readStale(88);
+        assertFails(Checker.DURABILITY);
+
+        disturb(Action.ISOLATE, 1, 0, 80, 10);
+        assertExcused(Checker.DURABILITY, Reason.LONG_PARTITION);
+
+        history.disturbances.remove(1);
+        assertFails(Checker.DURABILITY);
+    }
+
+    @Test
     void aPairHasNoExcuseForAStaleReadInAShortOutage() {
         end(three, 20, Ending.STOPPED);
         disturb(Action.ISOLATE, 2, 0, 50, 10);
