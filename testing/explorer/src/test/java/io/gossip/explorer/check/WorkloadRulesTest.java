@@ -78,11 +78,11 @@ class WorkloadRulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aPartitionExcusesAnEndedSessionOnlyOnTheOtherSideAndWhileItLasts(boolean hasHealed) {
+    void aLongPartitionExcusesAnEndedSessionOnlyOnTheOtherSideAndWhileItLasts(boolean hasHealed) {
         disturb(Action.ISOLATE);
         visit(Purpose.LOG_OUT, one, 110, "v1");
-        visit(Purpose.READ, two, 120, "v1");
-        assertBreaks(Checker.LOGOUT, () -> visit(Purpose.READ, hasHealed ? two : one, hasHealed ? 300 : 130, "v1"));
+        visit(Purpose.READ, two, 140, "v1");
+        assertBreaks(Checker.LOGOUT, () -> visit(Purpose.READ, hasHealed ? two : one, hasHealed ? 300 : 150, "v1"));
     }
 
     /** Hits the first member from 100 s to 120 s. */
