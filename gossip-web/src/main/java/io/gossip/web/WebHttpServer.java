@@ -24,6 +24,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.tracing.TracingPolicy;
 import java.io.IOException;
@@ -130,9 +131,8 @@ final class WebHttpServer {
     }
 
     private static HttpServerOptions limits() {
-        return new HttpServerOptions()
+        return new HttpServerOptions(JsonObject.of("metricsName", "gossip")) // Vert.x 5.0 has no setter, and ignores it
                 .setTracingPolicy(TracingPolicy.IGNORE)
-                .setMetricsName("gossip")
                 .setMaxInitialLineLength(MAX_INITIAL_LINE_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
                 .setMaxFormAttributeSize(RequestBodyReader.MAX_BYTES) // Netty parses forms before the router does
