@@ -13,11 +13,9 @@ import io.gossip.eventbus.internal.vertx.LocalConsumers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.node.Mailbox;
 import io.gossip.transport.internal.vertx.CallerContextDispatcher;
-import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -89,9 +87,8 @@ public final class BusPublisher {
         if (!asJson) {
             return all;
         }
-        Context context = vertx.getOrCreateContext();
         // The worker also publishes, because the futures of this context can complete out of order.
-        Executor worker = task -> context.executeBlocking(Executors.callable(task), true);
+        Executor worker = new BatchingWorker(vertx.getOrCreateContext());
         snapshots.addReader(new ReadyPublisher(vertx, addresses.readyJson(), worker, ReadyPublication::toJson));
         return all.andThen(new BusPublisher(
                         vertx, addresses.membersJson(), addresses.keysJson(), ClusterPublication::toJson, worker, false)
