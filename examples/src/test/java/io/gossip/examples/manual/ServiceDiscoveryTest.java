@@ -92,7 +92,8 @@ class ServiceDiscoveryTest {
                     assertThat(cluster.simulation().runUntil(hung::failed, Duration.ofSeconds(2)))
                             .isTrue();
                     WebClient orders = WebClient.wrap(services.preferZone().balancedClient("orders"));
-                    assertThat(gateway.call(vertx -> askAll(services, orders)).<String>list())
+                    assertThat(gateway.call(vertx -> askAll(services, "orders", orders))
+                                    .<String>list())
                             .hasSize(1)
                             .doesNotContain("gone");
                     orders.close();
@@ -314,15 +315,15 @@ class ServiceDiscoveryTest {
                 .onComplete(response -> System.out.println(response.statusCode()), Throwable::printStackTrace);
     }
 
-    private static Future<CompositeFuture> askAll(ServiceRegistry services, WebClient orders) {
-        List<Future<String>> answers = services.providers("orders").stream()
-                .map(provider -> orders.request(
+    private static Future<CompositeFuture> askAll(ServiceRegistry services, String service, WebClient client) {
+        List<Future<String>> answers = services.providers(service).stream()
+                .map(provider -> client.request(
                                 new RequestOptions().setServer(provider).setURI("/count"))
                         .timeout(5_000)
                         .send()
                         .map(response -> response.bodyAsString())
                         .recover(failure -> failure instanceof ConnectException
-                                        && !services.providers("orders").contains(provider)
+                                        && !services.providers(service).contains(provider)
                                 ? Future.succeededFuture("gone")
                                 : Future.failedFuture(failure)))
                 .toList();
