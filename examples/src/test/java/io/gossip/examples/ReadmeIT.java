@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("smoke")
 final class ReadmeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(Waiting.TIMEOUT_SECONDS);
-    private static final String VERTICLES = "Membership";
+    private static final String POLLING = "Polling";
 
     private final int port = FreePorts.next();
     private final Deque<Runnable> cleanup = new ArrayDeque<>();
@@ -56,14 +56,15 @@ final class ReadmeIT {
         GossipVerticle seed = new GossipVerticle(new GossipOptions().setNode(seedOptions()));
         Waiting.result(vertx.deployVerticle(seed));
 
-        Program program = run("verticles", seed.node());
+        Program program = run(WatchMembers.class, seed.node());
 
         assertSeesBothMembers(program);
     }
 
     private void assertSeesBothMembers(Program program) throws IOException {
-        String url = quote(VERTICLES, "\\$ curl (\\S+)").replace(":" + GossipWebOptions.DEFAULT_PORT, ":" + port);
-        program.awaitLine("live: .*reader.*seed.*");
+        String url = quote(POLLING, "'(http:\\S+)'").replace(":" + GossipWebOptions.DEFAULT_PORT, ":" + port);
+        program.awaitLine("added: reader.*");
+        program.awaitLine("added: seed.*");
         Waiting.untilPasses(
                 TIMEOUT,
                 () -> assertThat(new JsonObject(Program.get(url)).getJsonArray("members"))
@@ -81,7 +82,7 @@ final class ReadmeIT {
                 .consumer("greetings", message -> received.add(message.body()))
                 .completion());
 
-        Program program = run("manager", Objects.requireNonNull(seed.node()));
+        Program program = run(Readme.class, Objects.requireNonNull(seed.node()));
 
         program.awaitLine("hello");
         assertSeesBothMembers(program);
@@ -94,9 +95,13 @@ final class ReadmeIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"listen-addr=10000, HOST:PORT", "secret-file=missing, no such file"})
-    void aBadSettingEndsTheProcessWithItsCause(String setting, String cause) {
-        try (Program program = new Program("-Dgossip." + setting, Readme.class.getName(), "manager")) {
+    @CsvSource({
+        "WatchMembers, listen-addr=10000, HOST:PORT",
+        "WatchMembers, secret-file=missing, no such file",
+        "Readme, secret-file=missing, no such file"
+    })
+    void aBadSettingEndsTheProcessWithItsCause(String main, String setting, String cause) {
+        try (Program program = new Program("-Dgossip." + setting, "io.gossip.examples." + main)) {
             program.awaitLine(".*" + cause + ".*");
             program.awaitEnd();
             assertThat(program.exitStatus()).isEqualTo(1);
@@ -121,14 +126,13 @@ final class ReadmeIT {
         return found.group(1);
     }
 
-    private Program run(String blocks, GossipNode seed) {
+    private Program run(Class<?> main, GossipNode seed) {
         Program program = new Program(
                 "-Dgossip.node-id=reader",
                 "-Dgossip.listen-addr=127.0.0.1:" + port,
                 "-Dgossip.cluster-id=" + seed.clusterId(),
                 "-Dgossip.seed=" + seed.self().gossipAddress(),
-                Readme.class.getName(),
-                blocks);
+                main.getName());
         cleanup.push(program::kill);
         return program;
     }

@@ -4,7 +4,6 @@ package io.gossip.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.core.identity.NodeIdentity;
-import io.gossip.eventbus.ClusterView;
 import io.gossip.eventbus.GossipService;
 import io.gossip.examples.manual.App;
 import io.gossip.examples.manual.ManualCluster;
@@ -25,12 +24,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReadmeTest {
     @ParameterizedTest
     @EnumSource
-    void theVerticlesPrintAndServeTheLiveMembers(Setup setup) {
+    void theVerticlesPrintAndServeTheReadyMembers(Setup setup) {
         ManualCluster.bare(setup, "a", "b")
-                .deploy(1, app -> {
-                    Readme.verticles(app.vertx());
-                    return ClusterView.follow(app.vertx(), "gossip");
-                })
+                .deploy(1, app -> app.vertx().deployVerticle(new WatchMembers()))
                 .check(cluster -> {
                     List<NodeIdentity> live = cluster.apps().stream()
                             .map(app -> app.call(vertx -> GossipService.create(vertx, "gossip")
@@ -38,9 +34,9 @@ class ReadmeTest {
                                     .self())
                             .toList();
                     for (App app : cluster.apps()) {
-                        assertThat(app.printed()).last().asString().startsWith("live: " + live);
+                        assertThat(app.printed()).contains("added: " + live.get(0), "added: " + live.get(1));
                         JsonObject listing = app.call(vertx -> WebClient.create(vertx)
-                                        .get(10_000, "127.0.0.1", "/api/v1/members?state=live")
+                                        .get(10_000, "127.0.0.1", "/api/v1/members?state=ready")
                                         .send())
                                 .bodyAsJsonObject();
                         assertThat(listing.getJsonArray("members"))
@@ -50,8 +46,7 @@ class ReadmeTest {
                                 .containsExactly("a", "b");
                     }
                     cluster.restart("b");
-                    assertThat(cluster.app("a").printed())
-                            .anyMatch(line -> line.contains("left: " + List.of(live.get(1))));
+                    assertThat(cluster.app("a").printed()).contains("removed: " + live.get(1));
                 });
     }
 
