@@ -55,6 +55,7 @@ class SlowConsumerTest {
     private final Vertx vertx = cluster.vertx;
     private volatile Promise<Void> gate = Promise.promise();
     private final List<Context> buffering = new CopyOnWriteArrayList<>();
+    private int bufferedMessages = 2;
     private int written;
 
     @AfterEach
@@ -92,6 +93,24 @@ class SlowConsumerTest {
 
         List<Integer> all = IntStream.rangeClosed(1, written).boxed().toList();
         assertThat(healthy).containsOnly(all);
+    }
+
+    @Tag("slow")
+    @Test
+    void theBytesAreBoundedAlsoInABufferThatHasRoomForMoreMessages() {
+        deploy();
+        bufferedMessages = 2 * WRITES;
+        List<Integer> values = new CopyOnWriteArrayList<>();
+        MessageConsumer<Object> consumer = hold("a.keys", valuesInto(values));
+        for (int batch = 0; batch < 12; batch++) {
+            write(WRITES / 12);
+            awaitBuffering();
+        }
+
+        consumer.resume();
+
+        awaitLastValue(values);
+        assertThat(values).isSorted().hasSizeLessThan(1_100);
     }
 
     @Tag("slow")
@@ -267,7 +286,7 @@ class SlowConsumerTest {
     }
 
     private MessageConsumer<Object> hold(String address, Handler<Object> handler) {
-        MessageConsumer<Object> consumer = withSmallBuffer(address).pause();
+        MessageConsumer<Object> consumer = newConsumer(address).pause();
         result(consumer.handler(message -> handler.handle(message.body())).completion());
         return consumer;
     }
@@ -276,7 +295,7 @@ class SlowConsumerTest {
     private void consume(String address, Obstacle obstacle, Handler<Object> handler) {
         result(vertx.deployVerticle(
                 context -> {
-                    MessageConsumer<Object> consumer = withSmallBuffer(address);
+                    MessageConsumer<Object> consumer = newConsumer(address);
                     return consumer.handler(message -> {
                                 Future<Void> opened = gate.future();
                                 switch (obstacle) {
@@ -301,7 +320,7 @@ class SlowConsumerTest {
         opened.join();
     }
 
-    private MessageConsumer<Object> withSmallBuffer(String address) {
+    private MessageConsumer<Object> newConsumer(String address) {
         Context context = vertx.getOrCreateContext();
         if (context.threadingModel() != ThreadingModel.WORKER) {
             buffering.add(context);
@@ -310,7 +329,7 @@ class SlowConsumerTest {
                 .consumer(new MessageConsumerOptions()
                         .setAddress(address)
                         .setLocalOnly(true)
-                        .setMaxBufferedMessages(2));
+                        .setMaxBufferedMessages(bufferedMessages));
     }
 
     /** Collects the numbers that the key {@code k} has. */

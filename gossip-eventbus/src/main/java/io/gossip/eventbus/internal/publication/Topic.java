@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * Publishes on one address, and bounds what waits for each of its consumers.
  *
  * <p>A message waits in two places. The task queue of the consumer's context has no limit, so a marker follows each MiB, and tells how
- * far the consumer has come. The consumer's own buffer fills while it is paused or its virtual thread is suspended, and reports its
- * overflow. A consumer that is too far behind in either is <i>held</i>: it gets nothing until it has worked off its backlog, and then the
- * difference between two states, as a view does.
+ * far the consumer has come. The consumer's own buffer fills while it is paused or its virtual thread is suspended. It reports its
+ * overflow, but that limits only the number of messages, so a marker counts them as unread. A consumer that is too far behind is
+ * <i>held</i>: it gets nothing until it has worked off its backlog, and then the difference between two states, as a view does.
  *
  * <p>While no consumer is held, a publication is an ordinary {@code publish}, and costs each consumer one addition. Otherwise, it is
  * delivered to the others one by one, past the outbound interceptors. If the consumers are hidden, nothing is bounded.
@@ -181,6 +181,7 @@ final class Topic<P, S> {
         private final Context context;
         private long queuedBytes;
         private long markedBytes;
+        private int unmarkedMessages;
         private volatile long readBytes;
         private volatile boolean hasOverflowed;
         private boolean hasWarned;
@@ -209,13 +210,22 @@ final class Topic<P, S> {
                 return;
             }
             queuedBytes += bytes;
+            unmarkedMessages += bytes > 0 ? 1 : 0;
             if (state != null && (hasOverflowed || queuedBytes - readBytes >= Footprint.MAX_BYTES)) {
                 hold(state);
             } else if (queuedBytes - markedBytes >= MARKER_BYTES) {
-                long marked = queuedBytes;
-                markedBytes = marked;
-                afterQueue(() -> readBytes = marked);
+                mark();
             }
+        }
+
+        /** The size of the buffered messages is estimated from the latest ones. */
+        private void mark() {
+            long marked = queuedBytes;
+            long averageBytes = (marked - markedBytes) / unmarkedMessages;
+            markedBytes = marked;
+            unmarkedMessages = 0;
+            afterQueue(
+                    () -> readBytes = Math.max(readBytes, marked - averageBytes * MessageConsumers.waiting(consumer)));
         }
 
         private void hold(S state) {
@@ -253,6 +263,7 @@ final class Topic<P, S> {
                 countHeld();
                 hasOverflowed = false;
                 markedBytes = queuedBytes;
+                unmarkedMessages = 0;
                 readBytes = queuedBytes;
                 if (isRegistered && from != null && to != null) {
                     difference.apply(from, to).forEach(this::deliver);
