@@ -33,7 +33,6 @@ public final class ReplayProtectedDatagramEncryption {
     private static final int MAX_UNVERIFIED_BYTES = 1 << 20;
 
     private static final int MAX_TARGETS = 8;
-    private static final int WARM_UP_ROUNDS = 2_000;
 
     /** Receives the results of decrypting a datagram. */
     public interface Sink {
@@ -82,20 +81,15 @@ public final class ReplayProtectedDatagramEncryption {
         this.sessions = new VerifiedPeerSessionTable(maxSessions, random);
     }
 
-    /**
-     * Makes the JVM compile the encryption code. Otherwise the first datagrams would take a hundred times as long as
-     * later ones. The first call blocks for about 100 ms.
-     */
+    /** Encrypts and decrypts once, which loads classes that an event loop would otherwise have to load. The first call blocks. */
     public static void warmUp() {
         SecureRandom random = new SecureRandom();
         DatagramCipher cipher =
                 new DatagramCipher("", Random128.of(random), List.of(SharedSecret.of(SharedSecret.create(random))));
         VerifiedPeerSession sender =
                 new VerifiedPeerSession(Random128.NONE, 0, GossipAddress.of(new byte[Integer.BYTES], 0));
-        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            byte[] encrypted = cipher.encrypt(MESSAGE, new byte[EncryptedDatagramHeader.BYTES]);
-            cipher.decrypt(EncryptedDatagramHeader.read(encrypted), encrypted, sender);
-        }
+        byte[] encrypted = cipher.encrypt(MESSAGE, new byte[EncryptedDatagramHeader.BYTES]);
+        cipher.decrypt(EncryptedDatagramHeader.read(encrypted), encrypted, sender);
     }
 
     /** Switches to other secrets. The first encrypts, and all decrypt. */

@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.HexFormat;
 import javax.security.auth.x500.X500Principal;
 
@@ -79,7 +80,8 @@ final class SecretDerivedCertificateAuthority {
 
     /** {@return whether a certificate names this authority as its issuer} The signature is not checked. */
     boolean isNamedBy(X509Certificate certificate) {
-        return certificate.getIssuerX500Principal().equals(name);
+        // X500Principal.equals would load the tables of Unicode normalization.
+        return Arrays.equals(certificate.getIssuerX500Principal().getEncoded(), name.getEncoded());
     }
 
     boolean hasSigned(X509Certificate certificate) {

@@ -10,12 +10,14 @@ import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
@@ -23,7 +25,7 @@ import javax.net.ssl.X509TrustManager;
 /**
  * The TLS key and trust material of one run of a member: its own key, certified by the first secret, and trust in every
  * certificate that one of the secrets has issued. Creating them takes milliseconds, and much longer the first time, so
- * it must not happen on an event loop.
+ * it must not happen on an event loop. It is part of the start, because a member opens its life line as soon as it knows a peer.
  *
  * <p><b>Threads:</b> immutable.
  */
@@ -80,7 +82,25 @@ public final class SecretDerivedTlsCredentials {
         engine.setUseClientMode(isClient);
         engine.setEnabledProtocols(new String[] {PROTOCOL});
         engine.setNeedClientAuth(true);
+        if (isClient) {
+            omitNistCurves(engine);
+        }
         return engine;
+    }
+
+    /**
+     * The JDK's client sends a key for X25519 and one for a NIST curve, and a member chooses the former. The first key for P-256
+     * computes a table, which takes half of the time of creating the credentials.
+     */
+    private static void omitNistCurves(SSLEngine client) {
+        SSLParameters parameters = client.getSSLParameters();
+        String[] groups = parameters.getNamedGroups();
+        if (groups != null && Arrays.asList(groups).contains("x25519")) {
+            parameters.setNamedGroups(Arrays.stream(groups)
+                    .filter(group -> !group.startsWith("secp"))
+                    .toArray(String[]::new));
+            client.setSSLParameters(parameters);
+        }
     }
 
     /**
