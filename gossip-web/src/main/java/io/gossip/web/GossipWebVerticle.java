@@ -11,7 +11,6 @@ import io.gossip.transport.internal.environment.ProcessSettings;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
 import io.gossip.transport.internal.option.DeploymentSettings;
-import io.gossip.web.internal.monitoring.TextMeterRegistry;
 import io.gossip.web.internal.openapi.WriteSchemaConstraints;
 import io.gossip.web.internal.security.HttpExposure;
 import io.gossip.web.internal.settings.OwnSettings;
@@ -287,7 +286,6 @@ public class GossipWebVerticle extends VerticleBase {
 
     private Future<?> start(GossipWebOptions options) {
         boolean choosesRegistry = registry == null && (givenOptions == null || options.settings != null);
-        MeterRegistry served = choosesRegistry ? builtInRegistry(options) : registry;
         MeterRegistry ofVertx = choosesRegistry ? (MeterRegistry) VertxMeterRegistry.find(vertx) : null;
         GossipWebOptions effective = effective(options);
         enforced = effective.getSecurity();
@@ -302,7 +300,8 @@ public class GossipWebVerticle extends VerticleBase {
                 vertx,
                 effective,
                 this::actualPort,
-                new WebApiRuntime.Integration(constraints, served, ofVertx, reloader, afterLeave));
+                new WebApiRuntime.Integration(
+                        constraints, registry, choosesRegistry && hasMicrometer(), ofVertx, reloader, afterLeave));
         api = webApi;
         ProcessAccess files = access;
         SparePortAnnouncement spare = new SparePortAnnouncement(vertx, options);
@@ -330,11 +329,11 @@ public class GossipWebVerticle extends VerticleBase {
         });
     }
 
-    private @Nullable MeterRegistry builtInRegistry(GossipWebOptions options) {
+    private static boolean hasMicrometer() {
         try {
-            return TextMeterRegistry.served(vertx, options.getAddressPrefix());
+            return MeterRegistry.class.getModule() != null; // the literal loads the class without initializing it
         } catch (LinkageError withoutMicrometer) {
-            return null;
+            return false;
         }
     }
 

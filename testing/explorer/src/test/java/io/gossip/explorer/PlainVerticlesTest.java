@@ -2,6 +2,7 @@
 package io.gossip.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
@@ -21,9 +22,12 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +63,65 @@ class PlainVerticlesTest {
                 assertThat(app.get(port, "/metrics"))
                         .contains("gossip_members{", "gossip_http_streams{")
                         .matches(FAILED_CALLS.formatted("orders", 1));
+            }
+        });
+    }
+
+    @Test
+    void theFirstScrapeCountsFromTheStart() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, false);
+            app.deploy(new GossipWebVerticle());
+            app.deploy(new GossipVerticle());
+            app.get(WEB, "/health/live");
+            simulation.sleep(Duration.ofSeconds(30));
+
+            String first = app.get(WEB, "/metrics");
+
+            assertThat(value(first, "gossip_rounds_total")).isGreaterThanOrEqualTo(30);
+            assertThat(value(first, "gossip_round_duration_seconds_count"))
+                    .isCloseTo(value(first, "gossip_rounds_total"), within(1.0));
+            assertThat(value(first, "gossip_http_requests_total")).isOne();
+            assertThat(value(first, "gossip_ready")).isOne();
+            simulation.sleep(Duration.ofSeconds(10));
+            assertThat(value(app.get(WEB, "/metrics"), "gossip_round_duration_seconds_count"))
+                    .isCloseTo(value(first, "gossip_round_duration_seconds_count") + 10, within(1.0));
+        });
+    }
+
+    private static double value(String scrape, String name) {
+        String line = scrape.lines()
+                .filter(one -> one.startsWith(name + "{"))
+                .findFirst()
+                .orElseThrow();
+        return Double.parseDouble(line.substring(line.lastIndexOf(' ')));
+    }
+
+    @Test
+    void theWebVerticleRunsATimerOnlyWhileAClientWaits() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, false);
+            app.deploy(new GossipVerticle());
+            simulation.sleep(Duration.ofMinutes(1));
+            int withoutWeb = app.timers();
+            app.deploy(new GossipWebVerticle());
+            for (int stream = 0; stream < 2; stream++) {
+                simulation.sleep(Duration.ofSeconds(40));
+                assertThat(app.timers()).isLessThanOrEqualTo(withoutWeb);
+                List<String> chunks = new ArrayList<>();
+                HttpClientResponse response = simulation.await(app.process()
+                        .call(vertx -> app.http()
+                                .request(HttpMethod.GET, WEB, "127.0.0.1", "/api/v1/events")
+                                .compose(request -> request.send()
+                                        .map(head -> head.handler(chunk -> chunks.add(chunk.toString()))))));
+                simulation.sleep(Duration.ofSeconds(1));
+                chunks.clear();
+
+                simulation.sleep(Duration.ofSeconds(31));
+
+                assertThat(chunks).hasSize(2).allMatch(chunk -> chunk.startsWith(":"));
+                simulation.await(app.process()
+                        .call(vertx -> response.request().connection().close()));
             }
         });
     }
@@ -356,6 +419,19 @@ class PlainVerticlesTest {
                     .await(process.call(vertx -> http.request(HttpMethod.GET, port, "127.0.0.1", uri)
                             .compose(request -> request.send().compose(HttpClientResponse::body))))
                     .toString();
+        }
+
+        /** Vert.x has no API that counts its timers. */
+        int timers() {
+            return simulation.await(process.call(vertx -> {
+                try {
+                    Field timers = vertx.getClass().getDeclaredField("timeouts");
+                    timers.setAccessible(true);
+                    return Future.succeededFuture(((Map<?, ?>) timers.get(vertx)).size());
+                } catch (ReflectiveOperationException e) {
+                    return Future.failedFuture(e);
+                }
+            }));
         }
 
         List<JsonArray> offers(String query) {

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The meter registry that the web verticles of one address prefix serve at {@code /metrics} if the application passes none. It never
  * has meters of the application.
  *
- * <p>The two verticles start in either order, and the member registers its meters once both are there. So a member without a web
- * verticle neither takes samples nor loads Micrometer. The registry is an {@code Object} here, because Micrometer is optional.
+ * <p>The first scrape creates the registry, before or after the member starts, and the member registers its meters once both are there.
+ * So a member that nobody scrapes neither takes samples nor initializes Micrometer. The registry is an {@code Object} here, because
+ * Micrometer is optional.
  *
  * <p><b>Threads:</b> thread-safe.
  */
@@ -54,6 +55,11 @@ public final class ServedRegistry {
     public synchronized Future<?> memberStarts(Context context, Function<Object, Future<Runnable>> register) {
         member = new Member(context, register);
         register();
+        return meters;
+    }
+
+    /** {@return a future that completes when the member's meters are registered, or at once without a member or a registry} */
+    public synchronized Future<?> registration() {
         return meters;
     }
 

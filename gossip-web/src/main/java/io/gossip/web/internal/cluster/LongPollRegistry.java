@@ -28,12 +28,18 @@ public final class LongPollRegistry implements LocalNodeViewListener {
     private final Set<Poll> pending = new LinkedHashSet<>();
     private final LocalNodeViewTracker cluster;
     private final InterestTable<Poll> interests;
+    private Runnable onHold = () -> {};
 
     public LongPollRegistry(Vertx vertx, int limit, LocalNodeViewTracker cluster, Supplier<ProviderIndex> ownIndex) {
         this.cluster = cluster;
         interests = new InterestTable<>(ownIndex);
         this.vertx = vertx;
         this.limit = limit;
+    }
+
+    /** Sets an action that runs whenever a poll begins to wait. */
+    public void onHold(Runnable action) {
+        onHold = action;
     }
 
     /** Sets the maximum number of pending polls. Lowering it does not end existing polls. */
@@ -69,6 +75,7 @@ public final class LongPollRegistry implements LocalNodeViewListener {
         Poll poll = new Poll(interest, isUnchanged, respond);
         interests.add(poll, interest, cluster.current());
         pending.add(poll);
+        onHold.run();
         poll.timer = TimerHandleFactory.setTimer(vertx, millis, () -> {
             poll.timedOut = true;
             poll.completeIfDue();

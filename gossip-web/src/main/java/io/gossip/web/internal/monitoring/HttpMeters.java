@@ -24,7 +24,7 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of the HTTP interface. They are registered once the cluster id is known, which they need as a tag, and
+ * The meters of the HTTP interface. They are registered once the registry exists and the cluster id is known, which they need as a tag, and
  * include earlier requests. Requests are tagged with method, route pattern and status, so clients cannot increase the
  * cardinality without bound.
  *
@@ -45,17 +45,18 @@ public final class HttpMeters implements Shareable {
             HttpMethod.PATCH,
             HttpMethod.OPTIONS);
 
-    private final MeterRegistry registry;
     private final LocalMap<Owner, HttpMeters> instances;
     private final Owner owner;
     private final List<IntSupplier> streams = new CopyOnWriteArrayList<>(); // one for each verticle
     private final Map<Kind, LongAdder> requests = new HashMap<>();
     private final List<Meter> meters = new ArrayList<>();
     private volatile boolean isImplicit = true; // until a verticle was passed the registry
+    private @Nullable MeterRegistry registry;
     private @Nullable MeterClaim claim;
+    private @Nullable String wantedClusterId;
     private @Nullable String clusterId; // set while the meters are registered
 
-    private record Owner(MeterRegistry registry, String addressPrefix) implements Shareable {}
+    private record Owner(@Nullable MeterRegistry registry, String addressPrefix) implements Shareable {}
 
     private record Kind(String method, String route, int status) {
         Tags tags() {
@@ -72,10 +73,11 @@ public final class HttpMeters implements Shareable {
     /**
      * Returns the meters of a member, which include the caller's open streams until it calls {@link #release}.
      *
+     * @param registry null for the built-in registry, which {@link #open} supplies later
      * @param isImplicit whether the application has not passed the registry
      */
     public static HttpMeters acquire(
-            Vertx vertx, MeterRegistry registry, String addressPrefix, boolean isImplicit, IntSupplier open) {
+            Vertx vertx, @Nullable MeterRegistry registry, String addressPrefix, boolean isImplicit, IntSupplier open) {
         LocalMap<Owner, HttpMeters> instances = vertx.sharedData().getLocalMap(INSTANCES);
         return instances.compute(new Owner(registry, addressPrefix), (owner, existing) -> {
             HttpMeters shared = existing != null ? existing : new HttpMeters(instances, owner);
@@ -112,15 +114,27 @@ public final class HttpMeters implements Shareable {
         count.increment();
     }
 
-    /** Registers the meters. */
+    /** Registers the meters, now or when there is a registry. */
     public void register(String cluster) {
         synchronized (MeterClaim.LOCK) {
-            claimAndRegister(cluster);
+            wantedClusterId = cluster;
+            claimAndRegister();
         }
     }
 
-    private synchronized void claimAndRegister(String cluster) {
-        if (cluster.equals(clusterId) || streams.isEmpty()) {
+    /** Supplies the built-in registry, unless that has been done. */
+    void open(MeterRegistry builtIn) {
+        synchronized (MeterClaim.LOCK) {
+            if (registry == null) {
+                registry = builtIn;
+                claimAndRegister();
+            }
+        }
+    }
+
+    private synchronized void claimAndRegister() {
+        String cluster = wantedClusterId;
+        if (registry == null || cluster == null || cluster.equals(clusterId) || streams.isEmpty()) {
             return;
         }
         unregister();
@@ -150,12 +164,14 @@ public final class HttpMeters implements Shareable {
             claim.release();
         }
         clusterId = null;
-        meters.forEach(registry::remove);
+        if (registry != null) {
+            meters.forEach(registry::remove);
+        }
         meters.clear();
     }
 
     private void add(Kind kind, LongAdder count) {
-        if (clusterId != null) {
+        if (clusterId != null && registry != null) {
             meters.add(FunctionCounter.builder("gossip.http.requests", count, LongAdder::sum)
                     .description("Completed HTTP requests")
                     .tags(kind.tags().and("cluster", clusterId))

@@ -23,27 +23,37 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PrometheusMetricsResource {
     private final Vertx vertx;
-    private final Optional<Supplier<String>> text;
+    private final Supplier<Future<Supplier<String>>> source;
     private @Nullable Future<Buffer> scraping;
 
+    /** Serves the registry that the application has passed, if any. */
     public PrometheusMetricsResource(Vertx vertx, @Nullable MeterRegistry registry) {
+        Optional<Supplier<String>> text = registry == null ? Optional.empty() : PrometheusRegistryLookup.of(registry);
         this.vertx = vertx;
-        this.text = registry == null ? Optional.empty() : PrometheusRegistryLookup.of(registry);
+        this.source = () -> Future.succeededFuture(text.orElseThrow(PrometheusMetricsResource::disabled));
+    }
+
+    /** Serves the built-in registry of an address prefix, which the first scrape creates. */
+    public PrometheusMetricsResource(Vertx vertx, String addressPrefix, HttpMeters own) {
+        this.vertx = vertx;
+        this.source = () -> TextMeterRegistry.served(vertx, addressPrefix, own);
     }
 
     public void addTo(ResourceRouter resources) {
         resources.add(HttpResource.at("/metrics").read(this::respond));
     }
 
-    private void respond(RoutingContext context) {
-        Supplier<String> scrape = text.orElseThrow(() -> new HttpProblemException(
+    private static HttpProblemException disabled() {
+        return new HttpProblemException(
                 404,
                 "metrics are disabled: this node was started without a Prometheus registry;"
                         + " with micrometer-core on the class path, deploy new GossipWebVerticle() or start from"
                         + " GossipWebOptions.ofProcess(). Or pass a PrometheusMeterRegistry to GossipServer.start, or to"
-                        + " meterRegistry of both GossipVerticle and GossipWebVerticle"));
-        shared(scrape)
-                .onComplete(
+                        + " meterRegistry of both GossipVerticle and GossipWebVerticle");
+    }
+
+    private void respond(RoutingContext context) {
+        shared().onComplete(
                         body -> context.response()
                                 .putHeader("Content-Type", PrometheusRegistryLookup.CONTENT_TYPE)
                                 .putHeader("Cache-Control", "no-store")
@@ -52,10 +62,11 @@ public final class PrometheusMetricsResource {
                         FailureResponder.to(context));
     }
 
-    private Future<Buffer> shared(Supplier<String> scrape) {
+    private Future<Buffer> shared() {
         Future<Buffer> present = scraping;
         if (present == null) {
-            present = Workers.RENDER.call(vertx, () -> Buffer.buffer(scrape.get()));
+            present = source.get().compose(scrape -> Workers.RENDER.call(vertx, () -> Buffer.buffer(scrape.get())));
+
             scraping = present;
             present.onComplete(done -> scraping = null);
         }

@@ -2,17 +2,22 @@
 package io.gossip.web.internal.monitoring;
 
 import io.gossip.eventbus.internal.lifecycle.ServedRegistry;
+import io.gossip.transport.internal.timer.TimerHandle;
+import io.gossip.transport.internal.vertx.TimerHandleFactory;
+import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -25,9 +30,24 @@ import java.util.stream.Collectors;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class TextMeterRegistry extends SimpleMeterRegistry {
-    /** {@return the registry that the web verticles with an address prefix share, and into which their member puts its meters} */
-    public static MeterRegistry served(Vertx vertx, String addressPrefix) {
-        return (MeterRegistry) ServedRegistry.of(vertx, addressPrefix).open(TextMeterRegistry::new);
+    /** Half of the default timeout of a scrape in Prometheus. */
+    private static final long MEMBER_WAIT_MILLIS = 5_000;
+
+    /**
+     * {@return the scrape of the registry that the web verticles with an address prefix share, once their member has put its meters into it} If the
+     * member does not respond, the registry lacks its meters until it does.
+     */
+    static Future<Supplier<String>> served(Vertx vertx, String addressPrefix, HttpMeters own) {
+        ServedRegistry served = ServedRegistry.of(vertx, addressPrefix);
+        TextMeterRegistry registry = (TextMeterRegistry) served.open(TextMeterRegistry::new);
+        own.open(registry);
+        Promise<Void> filled = VertxContextAdapter.current(vertx).promise();
+        TimerHandle limit = TimerHandleFactory.setTimer(vertx, MEMBER_WAIT_MILLIS, filled::tryComplete);
+        served.registration().onComplete(done -> {
+            limit.cancel();
+            filled.tryComplete();
+        });
+        return filled.future().map(done -> registry::scrape);
     }
 
     /** {@return the current values of all meters} */

@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SlowClientEvictingBodySender {
     private static final System.Logger LOGGER = VertxAwareLoggerFactory.of(SlowClientEvictingBodySender.class);
-    public static final long CHECK_MILLIS = 1_000;
     static final int STALL_SECONDS = 30;
     static final int BASE_TIMEOUT_SECONDS = 60;
     static final int MIN_BYTES_PER_SECOND = 64 * 1024;
@@ -57,6 +56,7 @@ public final class SlowClientEvictingBodySender {
     private int abortedSinceLog;
     private long abortedCount;
     private long lastLogNanos;
+    private Runnable onWork = () -> {};
 
     /**
      * Creates a sender without writers.
@@ -105,6 +105,7 @@ public final class SlowClientEvictingBodySender {
             waiting.remove(request);
         } else {
             waiter.retry = retry;
+            onWork.run();
         }
         return admitted;
     }
@@ -115,9 +116,21 @@ public final class SlowClientEvictingBodySender {
         unfinished.add(writer);
         bytes.add(body);
         writer.write();
+        if (needsCheck()) {
+            onWork.run();
+        }
     }
 
-    /** Disconnects slow clients, and retries waiting requests. Must be called periodically. */
+    /** Sets an action that runs whenever {@link #needsCheck} may have become true. */
+    public void onWork(Runnable action) {
+        onWork = action;
+    }
+
+    public boolean needsCheck() {
+        return !unfinished.isEmpty() || !waiting.isEmpty() || abortedSinceLog > 0;
+    }
+
+    /** Disconnects slow clients, and retries waiting requests. Must be called every second while {@link #needsCheck} holds. */
     public void check() {
         List.copyOf(unfinished).forEach(ChunkedBodyWriter::finishIfClosed);
         long now = nanoTime.getAsLong();

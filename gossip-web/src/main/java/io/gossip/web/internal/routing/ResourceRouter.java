@@ -27,6 +27,7 @@ public final class ResourceRouter {
     private final BiConsumer<RoutingContext, AccessLevel> accessCheck;
     private final Map<String, HttpResource> fixed = new HashMap<>();
     private final List<HttpResource> withVariables = new ArrayList<>();
+    private Runnable remaining = () -> {};
 
     /**
      * Creates a router without resources.
@@ -46,6 +47,14 @@ public final class ResourceRouter {
         return this;
     }
 
+    /** Sets a task that adds the remaining resources. It runs once, when a request matches no fixed path exactly, or for a mount. */
+    public void addLater(Runnable task) {
+        remaining = () -> {
+            task.run();
+            remaining = () -> {};
+        };
+    }
+
     /** Removes the writes that use one of the given methods from the resources added so far. They then get status 405. */
     public void removeWrites(Predicate<HttpMethod> methods) {
         all().forEach(resource -> resource.removeWrites(methods));
@@ -60,8 +69,13 @@ public final class ResourceRouter {
 
     /** Installs these resources as the final handlers of a Vert.x router. */
     public void addTo(Router router, RequestBodyBudget bodies) {
-        router.route()
-                .handler(context -> find(context, context.request().path()).authorize(context, accessCheck));
+        router.route().handler(context -> {
+            String path = context.request().path();
+            if (!fixed.containsKey(path)) {
+                remaining.run();
+            }
+            find(context, path).authorize(context, accessCheck);
+        });
         readBodies(router, bodies::admit, bodies::settle);
         router.route().handler(HttpResource::dispatch);
     }
@@ -74,6 +88,7 @@ public final class ResourceRouter {
      */
     public void mountOn(
             Router router, RequestBodyBudget bodies, Executor own, BiConsumer<RoutingContext, Throwable> onFailure) {
+        remaining.run();
         Handler<RoutingContext> authorize =
                 context -> find(context, MountPath.rest(context)).authorize(context, accessCheck);
         router.route().handler(context -> attempt(authorize, context, onFailure));

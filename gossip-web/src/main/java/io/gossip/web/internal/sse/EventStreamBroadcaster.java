@@ -45,6 +45,7 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
     private long withheldBytes;
     private boolean encoding;
     private boolean closed;
+    private Runnable onOpen = () -> {};
 
     public EventStreamBroadcaster(Vertx vertx, LongSupplier nanoTime, int limit, long maxLogBytes) {
         this.nanoTime = nanoTime;
@@ -89,12 +90,18 @@ public final class EventStreamBroadcaster implements LocalNodeViewListener {
         ClientEventStream stream =
                 new ClientEventStream(vertx, nanoTime, response, log, after, this::encodeFrames, streams::remove);
         streams.add(stream);
+        onOpen.run();
         CallerContext.onDisconnect(response, () -> remove(stream));
         response.write(SseEventEncoder.preamble(log.generation(), after));
         if (!known) {
             stream.reset("cannot resume from Last-Event-ID: the event is unknown or no longer buffered");
         }
         stream.write();
+    }
+
+    /** Sets an action that runs whenever a stream opens. */
+    public void onOpen(Runnable action) {
+        onOpen = action;
     }
 
     /** Sets the maximum number of streams. Lowering it does not end existing ones. */
