@@ -7,6 +7,7 @@ import static io.gossip.explorer.Shop.Kind.EVENTUAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.gossip.cluster.GossipSessionStore;
 import io.gossip.cluster.MapFullException;
 import io.gossip.explorer.Shop.Kind;
@@ -19,10 +20,12 @@ import io.vertx.core.shareddata.ClusterSerializable;
 import io.vertx.ext.web.Session;
 import io.vertx.ext.web.sstore.SessionStore;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -363,6 +366,62 @@ class SessionStoreTest {
             shop.sleep(100);
 
             assertThat(shop.copies(id)).isEmpty();
+        });
+    }
+
+    @Test
+    void aRequestPaysOnlyForTheAttributesThatItUses() {
+        Shop.run(EVENTUAL, shop -> {
+            String id = shop.logIn(HOUR);
+            Session large = shop.load(0, id);
+            IntStream.range(0, 500).forEach(i -> large.put("item" + i, i % 2 == 0 ? "value" : i));
+            shop.store(0, large);
+
+            ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+            long bytes = Long.MAX_VALUE;
+            for (int request = 0; request < 10; request++) {
+                long before = threads.getCurrentThreadAllocatedBytes();
+                Session session = shop.load(0, id).putIfAbsent("item7", 0).computeIfAbsent("item9", name -> 0);
+                assertThat(session.<String>get("item250")).isEqualTo("value");
+                shop.store(0, session);
+                bytes = Math.min(bytes, threads.getCurrentThreadAllocatedBytes() - before);
+            }
+
+            assertThat(bytes).isLessThan(50_000); // decoding every attribute takes ten times as much
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"é", "\uFF21"}) // the last one precedes the emoji in UTF-8, and follows it in a Java string
+    void attributesThatNobodyHasReadBehaveLikeAllOthers(String name) {
+        Shop.run(EVENTUAL, shop -> {
+            Map<String, Object> expected = new HashMap<>(Map.of("", 'c', name, 1.5f, "🙂", 2.5, "b", (byte) 1));
+            expected.putAll(Map.of("s", (short) 2, "l", 3L, "t", true, "buffer", Buffer.buffer("a"), "user", "ada"));
+            String id = shop.logIn(HOUR);
+            Session first = shop.load(0, id);
+            first.remove("cart");
+            expected.forEach(first::put);
+            shop.store(0, first);
+            expected.forEach((key, value) ->
+                    assertThat(shop.load(1, id).<Object>get(key)).isEqualTo(value));
+
+            Session session = shop.load(1, id);
+            assertThat(session.isEmpty()).isFalse();
+            assertThat(session.<Object>get("cart")).isNull();
+            assertThat(session.<Long>remove("l")).isEqualTo(3L);
+            assertThat(session.<Object>get("l")).isNull();
+            session.put("t", null).put("s", 4).putIfAbsent("b", 5).computeIfAbsent("copy", key -> session.get("user"));
+            session.<Buffer>get("buffer").appendString("b");
+            shop.store(1, session);
+
+            expected.keySet().removeAll(List.of("l", "t"));
+            expected.putAll(Map.of("s", 4, "copy", "ada", "buffer", Buffer.buffer("ab")));
+            assertThat(session.data()).isEqualTo(expected);
+            assertThat(shop.copies(id)).containsExactly(expected, expected, expected);
+
+            Session ended = shop.load(2, id);
+            shop.at(2, store -> Future.succeededFuture(ended).andThen(loaded -> ended.destroy()));
+            assertThat(ended.put("new", 1).data()).containsOnlyKeys("new");
         });
     }
 

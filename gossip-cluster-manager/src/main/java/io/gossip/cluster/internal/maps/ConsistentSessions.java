@@ -8,6 +8,7 @@ import io.gossip.cluster.internal.maps.store.SessionValue;
 import io.gossip.common.internal.serialization.BinaryMap;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.AsyncMap;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +28,12 @@ record ConsistentSessions(AsyncMap<?, ?> map, BinaryMap values, LongSupplier wal
         if (bytes == null) {
             return null;
         }
-        SessionValue value = SessionFormat.decode(bytes);
-        if (value == null) {
+        if (!SessionFormat.hasIndex(bytes)) {
             return new Row(bytes, 0);
         }
-        long ageMillis = Math.abs(wallMillis.getAsLong() - value.header().accessedMillis());
-        return new Row(bytes, SessionTable.lifetimeMillis(value.header().timeoutMillis()) - ageMillis);
+        SessionValue.Header header = SessionFormat.readHeader(ByteBuffer.wrap(bytes));
+        long ageMillis = Math.abs(wallMillis.getAsLong() - header.accessedMillis());
+        return new Row(bytes, SessionTable.lifetimeMillis(header.timeoutMillis()) - ageMillis);
     }
 
     @Override

@@ -24,6 +24,11 @@ final class AttributeCodec extends AbstractSession {
     /** Serializing this attribute detaches it from the request, after which it shows an earlier user, or none. */
     static final String USER_HOLDER = "__vertx.userHolder";
 
+    /** The sizes of vertx-web's types 1 to 8: long, int, short, byte, double, float, char and boolean. */
+    private static final int[] PRIMITIVE_BYTES = {8, 4, 2, 1, 8, 4, 2, 1};
+
+    private static final byte TYPE_STRING = 9;
+    private static final byte TYPE_BYTES = 11;
     private static final byte TYPE_OBJECT = 13;
     private static final byte[] VERTX_PACKAGE = "io.vertx.".getBytes(StandardCharsets.UTF_8);
 
@@ -68,6 +73,16 @@ final class AttributeCodec extends AbstractSession {
         return form.getInt(className) < VERTX_PACKAGE.length
                 || !Arrays.equals(
                         form.array(), from, from + VERTX_PACKAGE.length, VERTX_PACKAGE, 0, VERTX_PACKAGE.length);
+    }
+
+    /** {@return whether a range of a session holds a well-formed primitive, string, buffer or array} Reading it cannot fail. */
+    static boolean isPlain(ByteBuffer session, int from, int to) {
+        int value = endOf(session, from) + 1;
+        byte type = session.get(value - 1);
+        if (type < TYPE_STRING) {
+            return type > 0 && to - value == PRIMITIVE_BYTES[type - 1];
+        }
+        return type <= TYPE_BYTES && to - value >= Integer.BYTES && endOf(session, value) == to;
     }
 
     static boolean isOfUser(Change change) {

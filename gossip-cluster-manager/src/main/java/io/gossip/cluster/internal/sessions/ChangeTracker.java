@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.cluster.internal.sessions;
 
-import io.gossip.cluster.internal.maps.store.SessionValue;
 import io.gossip.cluster.internal.maps.store.SessionValue.Change;
 import io.gossip.common.internal.serialization.SessionSerialization;
 import io.vertx.core.shareddata.ClusterSerializable;
@@ -40,8 +39,8 @@ final class ChangeTracker {
     private final List<Change> found = new ArrayList<>();
     private boolean areAllExposed;
 
-    void loaded(SessionValue value, Map<String, Object> objects) {
-        objects.forEach((name, object) -> known.put(name, new Known(object, Objects.requireNonNull(value.form(name)))));
+    void loaded(String name, Object object, ByteBuffer form) {
+        known.put(name, new Known(object, form));
     }
 
     /** Two copies of a custom object can serialize differently, as a hash set may, so it is compared with its own earlier form. */

@@ -53,7 +53,7 @@ final class SessionWriter {
     /** The stored value that was seen last; null for a new session. */
     private byte @Nullable [] seen;
 
-    /** The decoded form of {@link #seen}; null if finding it needs the application's classes. */
+    /** The decoded form of {@link #seen}; null until a write needs it, or if finding it needs the application's classes. */
     private @Nullable SessionValue seenValue;
 
     private long seenAtMillis;
@@ -105,6 +105,9 @@ final class SessionWriter {
         hasLost &= changes.isEmpty() && isStoredAs(id);
         if (isStoredAs(id) && !hasLost && unconfirmed.isEmpty() && sessions.nowMillis() - seenAtMillis < freshMillis) {
             return Future.succeededFuture();
+        }
+        if (seenValue == null) {
+            seenValue = SessionFormat.decode(seen);
         }
         String old = storedId;
         Supplier<Future<Void>> write = () -> attempt(sessions, id, loader, MAX_ATTEMPTS);

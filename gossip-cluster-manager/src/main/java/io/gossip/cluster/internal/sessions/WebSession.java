@@ -2,6 +2,7 @@
 package io.gossip.cluster.internal.sessions;
 
 import io.gossip.cluster.internal.maps.SessionTable.Row;
+import io.gossip.cluster.internal.maps.store.SessionFormat;
 import io.gossip.cluster.internal.maps.store.SessionValue;
 import io.gossip.cluster.internal.maps.store.SessionValue.Change;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
@@ -14,8 +15,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ final class WebSession extends AbstractSession {
     private final Sessions home;
     private SessionWriter writer;
     private ChangeTracker tracker = new ChangeTracker();
+    private @Nullable UnreadAttributes unread;
     private Future<Void> lastWrite = Future.succeededFuture();
     private @Nullable String formerId;
 
@@ -65,15 +68,30 @@ final class WebSession extends AbstractSession {
     }
 
     static WebSession load(Sessions home, String id, Row row) {
-        Map<String, Object> objects = new ConcurrentHashMap<>();
-        SessionValue value = AttributeCodec.readSession(row.bytes(), objects);
-        WebSession session = new WebSession(home, id, value.header().timeoutMillis());
-        session.setLastAccessed(value.header().accessedMillis());
-        session.setVersion(value.header().version());
-        session.setData(objects);
-        session.tracker.loaded(value, objects);
-        session.writer.loaded(home, id, row, value);
+        SessionValue.Header header = SessionFormat.readHeader(ByteBuffer.wrap(row.bytes()));
+        WebSession session = new WebSession(home, id, header.timeoutMillis());
+        session.setLastAccessed(header.accessedMillis());
+        session.setVersion(header.version());
+        session.loadAttributes(row);
         return session;
+    }
+
+    private synchronized void loadAttributes(Row row) {
+        Map<String, Object> objects = super.data();
+        int[] bounds = SessionFormat.bounds(row.bytes());
+        if (bounds == null) {
+            SessionValue value = AttributeCodec.readSession(row.bytes(), objects);
+            objects.forEach((name, object) -> tracker.loaded(name, object, Objects.requireNonNull(value.form(name))));
+            writer.loaded(home, id(), row, value);
+            return;
+        }
+        unread = new UnreadAttributes(row.bytes(), bounds, form -> {
+            String name = SessionFormat.nameOf(form);
+            Object object = AttributeCodec.read(name, form);
+            objects.put(name, object);
+            tracker.loaded(name, object, form);
+        });
+        writer.loaded(home, id(), row, null);
     }
 
     synchronized Future<Void> store(Sessions target, ClassLoader loader) {
@@ -152,12 +170,51 @@ final class WebSession extends AbstractSession {
     @Override
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public synchronized <T> @Nullable T get(String name) {
+        return isEmpty() ? null : (T) dataWith(name).get(name);
+    }
+
+    @Override
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    public synchronized <T> @Nullable T remove(String name) {
+        return isEmpty() ? null : (T) dataWith(name).remove(name);
+    }
+
+    @Override
+    public synchronized Session putIfAbsent(String name, Object value) {
+        dataWith(name).putIfAbsent(name, value);
+        return this;
+    }
+
+    /** The function runs outside an update of the map, because an attribute that it reads may be added to that. */
+    @Override
+    public synchronized Session computeIfAbsent(String name, Function<String, Object> function) {
+        return dataWith(name).containsKey(name) ? this : put(name, function.apply(name));
+    }
+
+    /** {@return the attributes that have been read, of which the application may obtain the named one} */
+    private Map<String, Object> dataWith(String name) {
+        read(name);
         tracker.expose(name);
-        return isEmpty() ? null : (T) super.data().get(name);
+        return super.data();
+    }
+
+    private void read(String name) {
+        if (unread != null) {
+            unread.read(name);
+        }
+    }
+
+    @Override
+    public synchronized boolean isEmpty() {
+        return super.isEmpty() && (unread == null || unread.isEmpty());
     }
 
     @Override
     public synchronized Map<String, Object> data() {
+        if (unread != null) {
+            unread.readAll();
+            unread = null;
+        }
         tracker.exposeAll();
         return super.data();
     }
@@ -165,6 +222,7 @@ final class WebSession extends AbstractSession {
     /** The superclass would call {@link #data}, after which a flush must serialize every mutable attribute. */
     @Override
     public synchronized Session put(String name, @Nullable Object value) {
+        read(name);
         super.data().compute(name, (same, former) -> value);
         return this;
     }
@@ -175,6 +233,7 @@ final class WebSession extends AbstractSession {
         super.destroy();
         logouts.add(new Logout(writer, lastWrite));
         tracker = new ChangeTracker();
+        unread = null;
         writer = new SessionWriter(timeout());
         lastWrite = Future.succeededFuture();
         home.put(this)

@@ -69,7 +69,7 @@ public final class SessionFormat {
                 index.putInt(0).putInt(utf8.length).put(utf8);
             } else {
                 index.putInt(form.remaining());
-                out.put(form.duplicate());
+                out.put(form.array(), form.arrayOffset() + form.position(), form.remaining());
             }
         });
         return out.array();
@@ -103,6 +103,52 @@ public final class SessionFormat {
         return attributes;
     }
 
+    public static boolean hasIndex(byte[] bytes) {
+        return indexAt(bytes) != NO_INDEX;
+    }
+
+    /**
+     * {@return the positions at which the serialized attributes begin, and then the end of the last one} It is null unless the session
+     * is well-formed, has an index, and has its names in the order of their bytes. Only some names beyond U+D7FF break that order.
+     */
+    public static int @Nullable [] bounds(byte[] bytes) {
+        int index = indexAt(bytes);
+        if (index == NO_INDEX) {
+            return null;
+        }
+        int end = endOf(bytes, index);
+        int[] bounds = new int[(end - index) / INDEX_ROW_BYTES + 1];
+        bounds[0] = end;
+        int count = 0;
+        int row = index + Integer.BYTES + INDEX_HEADER_BYTES;
+        try {
+            for (int previous = 0; row < end; ) {
+                row += INDEX_ROW_BYTES;
+                int length = intAt(bytes, row - Integer.BYTES);
+                int name = length == 0 ? row : bounds[count];
+                if (length == 0) {
+                    row = endOf(bytes, name);
+                } else {
+                    bounds[++count] = Objects.checkFromIndexSize(name, length, bytes.length) + length;
+                    Objects.checkIndex(endOf(bytes, name), bounds[count]); // its type follows
+                }
+                if (previous != 0
+                        && compareName(bytes, previous, bytes, name + Integer.BYTES, endOf(bytes, name)) >= 0) {
+                    return null;
+                }
+                previous = name;
+            }
+        } catch (IndexOutOfBoundsException malformed) {
+            return null;
+        }
+        return row == end ? Arrays.copyOf(bounds, count + 1) : null;
+    }
+
+    /** Compares the name at a position of a session with a range of UTF-8 bytes. */
+    public static int compareName(byte[] session, int name, byte[] other, int from, int to) {
+        return Arrays.compareUnsigned(session, name + Integer.BYTES, endOf(session, name), other, from, to);
+    }
+
     /** Reads a session, with or without an index, up to the number of its attributes. */
     public static Header readHeader(ByteBuffer in) {
         if (!take(in, PREFIX.length).equals(ByteBuffer.wrap(PREFIX))) {
@@ -113,7 +159,9 @@ public final class SessionFormat {
 
     /** {@return the name of a serialized attribute} */
     public static String nameOf(ByteBuffer form) {
-        return text(form.duplicate());
+        int length = form.getInt(form.position());
+        int from = Objects.checkFromIndexSize(form.position() + Integer.BYTES, length, form.limit());
+        return new String(form.array(), form.arrayOffset() + from, length, UTF_8);
     }
 
     /** {@return the join of two values; null if the winner stands as it is, as it does for all values but sessions} */
@@ -206,11 +254,14 @@ public final class SessionFormat {
     }
 
     private static int intAt(byte[] bytes, int position) {
-        return ByteBuffer.wrap(bytes).getInt(position);
+        return bytes[position] << 24
+                | (bytes[position + 1] & 0xFF) << 16
+                | (bytes[position + 2] & 0xFF) << 8
+                | (bytes[position + 3] & 0xFF);
     }
 
     private static long longAt(byte[] bytes, int position) {
-        return ByteBuffer.wrap(bytes).getLong(position);
+        return (long) intAt(bytes, position) << 32 | Integer.toUnsignedLong(intAt(bytes, position + Integer.BYTES));
     }
 
     private static boolean isSession(byte[] bytes) {

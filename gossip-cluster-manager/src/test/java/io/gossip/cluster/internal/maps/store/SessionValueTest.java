@@ -69,11 +69,14 @@ class SessionValueTest {
         byte[] valid = SessionFormat.encode(without(TWO, "a", 1));
         for (int length = 0; length < valid.length; length++) {
             assertThat(SessionFormat.decode(Arrays.copyOf(valid, length))).isNull();
+            assertThat(SessionFormat.bounds(Arrays.copyOf(valid, length))).isNull();
         }
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 10_000; i++) {
             byte[] damaged = valid.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+            assertThat(SessionFormat.bounds(damaged) == null || SessionFormat.decode(damaged) != null)
+                    .isTrue();
             byte[] joined = i % 2 == 0 ? SessionFormat.join(valid, damaged) : SessionFormat.join(damaged, valid);
             assertThat(joined == null || SessionFormat.decode(joined) != null).isTrue();
         }
