@@ -5,17 +5,21 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.FastThreadLocal;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two buffers, one per direction, that all UDP sockets of one event loop share.
+ * The buffers that all UDP sockets of one event loop share.
  *
  * <p>An allocator returns different memory each time, which the CPU has to fetch. Here each datagram reuses the memory
  * of the previous one, which is still in the CPU cache. With a pair of buffers per socket, many members in one process
  * would evict each other's buffers from the cache.
  *
  * <p>A buffer is reused only if its reference count shows that it is free. It is not free while a received packet is
- * retained, or while the kernel's send buffer is full. Until then, each datagram gets its own buffer.
+ * retained, or while the kernel's send buffer is full. The NIO transport reads all waiting datagrams, and tries once more,
+ * before it delivers the first, so even a single datagram needs two buffers. They are kept, because with a small heap, freeing
+ * direct memory interrupts every thread of the JVM. Only the rest of a burst gets buffers of its own.
  *
  * <p><b>Threads:</b> the buffers are thread-local. They exist only on event loops with a {@linkplain #acquire
  * registered} socket.
@@ -24,18 +28,22 @@ final class SharedEventLoopUdpBuffers {
     /** The maximum payload of a UDP datagram over IPv4. */
     static final int MAX_DATAGRAM_BYTES = 65_507;
 
+    static final int MAX_RECEIVE_BUFFERS = 8;
+
     private static final FastThreadLocal<@Nullable SharedEventLoopUdpBuffers> OF_THIS_LOOP = new FastThreadLocal<>();
 
-    private final ByteBuf incoming;
+    private final ByteBufAllocator allocator;
+    private final List<ByteBuf> incoming = new ArrayList<>();
     private final ByteBuf outgoing;
     private int sockets;
 
     private SharedEventLoopUdpBuffers(ByteBufAllocator allocator) {
-        incoming = allocator.directBuffer(MAX_DATAGRAM_BYTES);
+        this.allocator = allocator;
+        incoming.add(allocator.directBuffer(MAX_DATAGRAM_BYTES));
         try {
             outgoing = allocator.directBuffer(MAX_DATAGRAM_BYTES);
         } catch (Throwable noMore) {
-            incoming.release();
+            incoming.getFirst().release();
             throw noMore;
         }
     }
@@ -63,7 +71,7 @@ final class SharedEventLoopUdpBuffers {
         buffers.sockets--;
         if (buffers.sockets == 0) {
             OF_THIS_LOOP.remove();
-            buffers.incoming.release();
+            buffers.incoming.forEach(ByteBuf::release);
             buffers.outgoing.release();
         }
     }
@@ -71,9 +79,15 @@ final class SharedEventLoopUdpBuffers {
     /** {@return an empty buffer with capacity for any datagram, which the caller must release} */
     static ByteBuf toReceive(ByteBufAllocator allocator) {
         SharedEventLoopUdpBuffers buffers = OF_THIS_LOOP.getIfExists();
-        return buffers != null && isFree(buffers.incoming)
-                ? buffers.incoming.clear().retain()
-                : allocator.directBuffer(MAX_DATAGRAM_BYTES);
+        for (int i = 0; buffers != null && i < MAX_RECEIVE_BUFFERS; i++) {
+            if (i == buffers.incoming.size()) {
+                buffers.incoming.add(buffers.allocator.directBuffer(MAX_DATAGRAM_BYTES));
+            }
+            if (isFree(buffers.incoming.get(i))) {
+                return buffers.incoming.get(i).clear().retain();
+            }
+        }
+        return allocator.directBuffer(MAX_DATAGRAM_BYTES);
     }
 
     /** {@return a buffer with these bytes, at most 65,507, which the caller must release} */

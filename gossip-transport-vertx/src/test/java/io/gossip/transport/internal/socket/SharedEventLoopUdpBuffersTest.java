@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.transport.internal.socket;
 
+import static io.gossip.transport.internal.socket.SharedEventLoopUdpBuffers.MAX_RECEIVE_BUFFERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,8 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.util.concurrent.FastThreadLocal;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,12 +60,33 @@ class SharedEventLoopUdpBuffersTest {
         ByteBuf next = SharedEventLoopUdpBuffers.toReceive(OTHERS).writeBytes(new byte[] {7, 7, 7});
         assertThat(ByteBufUtil.getBytes(kept)).containsExactly(1, 2, 3);
         assertThat(next.capacity()).isEqualTo(SharedEventLoopUdpBuffers.MAX_DATAGRAM_BYTES);
-        assertThat(next.release()).isTrue(); // it was allocated for this datagram alone
+        next.release();
 
         kept.release();
         ByteBuf again = SharedEventLoopUdpBuffers.toReceive(OTHERS);
         assertThat(again).isSameAs(read);
         again.release();
+    }
+
+    @Test
+    void keepsALimitedNumberOfBuffersOfABurst() {
+        List<ByteBuf> first = burst();
+        List<ByteBuf> second = burst();
+
+        for (int i = 0; i < MAX_RECEIVE_BUFFERS; i++) {
+            assertThat(second.get(i)).isSameAs(first.get(i));
+        }
+        assertThat(second.getLast().refCnt()).isZero();
+        release();
+        assertThat(second).allMatch(buffer -> buffer.refCnt() == 0);
+    }
+
+    private static List<ByteBuf> burst() {
+        List<ByteBuf> buffers = Stream.generate(() -> SharedEventLoopUdpBuffers.toReceive(OTHERS))
+                .limit(MAX_RECEIVE_BUFFERS + 1)
+                .toList();
+        buffers.forEach(ByteBuf::release);
+        return buffers;
     }
 
     @Test
