@@ -4,11 +4,12 @@ package io.gossip.transport.internal.environment;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A pool of real threads, which start on demand. Thread-safe. */
+/** A pool of real threads. One starts only if none is idle. Thread-safe. */
 final class SystemPool implements Environment.Pool {
     private static final long IDLE_SECONDS = 10;
 
@@ -16,6 +17,7 @@ final class SystemPool implements Environment.Pool {
     private static final Map<String, AtomicInteger> NEXT_THREAD = new ConcurrentHashMap<>();
 
     private final ThreadPoolExecutor executor;
+    private final AtomicInteger unfinished = new AtomicInteger();
 
     SystemPool(String name, int threads, int maxQueued) {
         AtomicInteger next = NEXT_THREAD.computeIfAbsent(name, first -> new AtomicInteger());
@@ -28,9 +30,23 @@ final class SystemPool implements Environment.Pool {
         executor.allowCoreThreadTimeOut(true);
     }
 
+    /** Below its core size, the executor starts a thread for each task, so a periodic task would keep starting threads. */
     @Override
-    public void execute(Runnable task) {
-        executor.execute(task);
+    public synchronized void execute(Runnable task) {
+        int wanted = Math.max(unfinished.incrementAndGet(), executor.getPoolSize());
+        try {
+            executor.setCorePoolSize(Math.min(wanted, executor.getMaximumPoolSize()));
+            executor.execute(() -> {
+                try {
+                    task.run();
+                } finally {
+                    unfinished.decrementAndGet();
+                }
+            });
+        } catch (RejectedExecutionException full) {
+            unfinished.decrementAndGet();
+            throw full;
+        }
     }
 
     @Override

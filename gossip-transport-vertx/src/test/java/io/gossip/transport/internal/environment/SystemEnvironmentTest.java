@@ -4,6 +4,7 @@ package io.gossip.transport.internal.environment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.testkit.Waiting;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +26,26 @@ class SystemEnvironmentTest {
             pool.execute(() -> {});
 
             assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
+        } finally {
+            unblocked.complete(null);
+            pool.release();
+        }
+    }
+
+    @Test
+    void poolStartsAThreadOnlyIfNoneIsIdle() throws Exception {
+        Environment.Pool pool = environment.newPool("reused", 8, 8);
+        CompletableFuture<Void> unblocked = new CompletableFuture<>();
+        try {
+            Thread first = threadOf(pool);
+            Waiting.until(() -> first.getState() == Thread.State.TIMED_WAITING || !first.isAlive(), first::getState);
+            Thread second = threadOf(pool);
+            assertThat(second.equals(first) || !first.isAlive()).isTrue();
+
+            for (int i = 0; i < 7; i++) {
+                pool.execute(unblocked::join);
+            }
+            assertThat(threadOf(pool).getName()).startsWith("reused-");
         } finally {
             unblocked.complete(null);
             pool.release();
