@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -16,7 +17,7 @@ import java.util.random.RandomGenerator;
  * <p>No node can tell that its cluster is complete, so the attempts never end. Every two seconds, each of {@code n} live members
  * makes one with the probability {@code 1/n}: it contacts a seed that {@linkplain NodeSeeds#mayBeVirtual may be virtual} from a new
  * port. A cluster of any size thus pays for one handshake in that time. If the backends are chosen evenly, two parts of any sizes
- * miss each other with a probability of at most {@code 1/e} each time.
+ * miss each other with a probability of at most {@code 1/e} each time. No timer runs while no seed may be virtual.
  *
  * <p><b>Threads:</b> confined to the node's context.
  */
@@ -28,6 +29,8 @@ final class VirtualSeeds {
     private final FlowTransport flows;
     private final RandomGenerator random;
     private final Logger logger;
+    private boolean isResting;
+    private long restNanos;
 
     VirtualSeeds(EngineDriver driver, NodeSeeds seeds, FlowTransport flows, RandomGenerator random, Logger logger) {
         this.driver = driver;
@@ -40,26 +43,44 @@ final class VirtualSeeds {
     /** Addresses of a transport that does not use the machine's network are never virtual. */
     void begin() {
         if (flows.hasTcp()) {
-            schedule();
+            schedule(PERIOD_MILLIS);
         }
     }
 
-    private void schedule() {
+    private void schedule(long delayMillis) {
         if (driver.isRunning()) {
-            driver.after(PERIOD_MILLIS, () -> attempt().onComplete(ended -> schedule()));
+            driver.after(delayMillis, this::tick);
         }
     }
 
     /** A seed that was only late gets its datagrams from the advertised address again, as soon as its member is known. */
     void tableChanged() {
         flows.retain(seeds::mayBeVirtual);
+        wake();
     }
 
-    private Future<Void> attempt() {
+    /** Ends a rest. The period keeps its phase, or all members would make their attempts together after an event. */
+    void wake() {
+        if (isResting) {
+            isResting = false;
+            schedule(PERIOD_MILLIS - TimeUnit.NANOSECONDS.toMillis(driver.nanoTime() - restNanos) % PERIOD_MILLIS);
+        }
+    }
+
+    private void tick() {
         List<GossipAddress> candidates =
                 seeds.addresses().stream().filter(seeds::mayBeVirtual).toList();
         flows.retain(candidates::contains);
-        if (candidates.isEmpty() || random.nextLong(liveMembers()) != 0) {
+        if (candidates.isEmpty()) {
+            isResting = true;
+            restNanos = driver.nanoTime();
+        } else {
+            attempt(candidates).onComplete(ended -> schedule(PERIOD_MILLIS));
+        }
+    }
+
+    private Future<Void> attempt(List<GossipAddress> candidates) {
+        if (random.nextLong(liveMembers()) != 0) {
             return Future.succeededFuture();
         }
         GossipAddress seed = candidates.get(random.nextInt(candidates.size()));

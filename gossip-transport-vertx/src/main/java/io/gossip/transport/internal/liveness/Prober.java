@@ -182,6 +182,12 @@ public final class Prober {
 
     public void datagramReceived(GossipAddress source) {
         datagrams++;
+        long nowMillis = nowMillis();
+        for (Target target : targets.values()) {
+            if (target.suspect.postpone(nowMillis)) {
+                target.schedule(nowMillis);
+            }
+        }
         if (!crashChecks.isEmpty()) {
             crashChecks.stream()
                     .filter(target -> target.member.gossipAddress().equals(source))

@@ -203,6 +203,15 @@ final class Suspect {
         return new Step(List.copyOf(actions), verdict);
     }
 
+    /**
+     * Takes note of a heartbeat that a datagram may have brought, and {@return whether {@link #dueMillis} may have changed} The timer
+     * would do the same, but would have to wake an idle node for it.
+     */
+    boolean postpone(long nowMillis) {
+        this.nowMillis = nowMillis;
+        return silence.postpone();
+    }
+
     /** {@return the time of the next {@link Evidence#TIMER}, or {@link #NEVER}} */
     long dueMillis() {
         return next().dueMillis;
@@ -322,11 +331,31 @@ final class Suspect {
             }
         }
 
+        /** Small gains are left out, so that a busy node does not move the timer for each datagram. */
+        boolean postpone() {
+            if (!isOpen() || probes > 0) {
+                return false;
+            }
+            ProbeTimes times = facts.times();
+            long earlyMillis = earlyMillis(times, facts.silenceMillis());
+            boolean isWorthIt = earlyMillis > Math.max(0, dueMillis - nowMillis) + times.probeMillis()
+                    && times.detectsSilence()
+                    && !facts.hasOwnReport();
+            if (isWorthIt) {
+                after(earlyMillis);
+            }
+            return isWorthIt;
+        }
+
+        private long earlyMillis(ProbeTimes times, long silenceMillis) {
+            return times.overdueMillis() / (isReported ? 2 : 1) - silenceMillis;
+        }
+
         @Override
         void onTimer() {
             ProbeTimes times = facts.times();
             long silenceMillis = facts.silenceMillis();
-            long earlyMillis = times.overdueMillis() / (isReported ? 2 : 1) - silenceMillis;
+            long earlyMillis = earlyMillis(times, silenceMillis);
             boolean isWitness = wasConnected && nowMillis - respondedMillis - silenceMillis <= BLOCKED_MILLIS;
             if (!times.detectsSilence()) { // the detector mode has been changed
                 unwatch();

@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the parsed content
  */
 public final class CredentialReloader<T> {
-    /** The time between two polls. */
+    /** The time between two polls while a file is changing. */
     public static final long POLL_MILLIS = 1_000;
+
+    /** Otherwise it is this many times as long, because each poll wakes two threads of an idle member. */
+    private static final int REST_FACTOR = 3;
 
     /** The format of a credential. */
     @FunctionalInterface
@@ -48,6 +51,7 @@ public final class CredentialReloader<T> {
     private final Workers workers;
     private volatile Reading<T> current;
     private volatile @Nullable String rejection;
+    private volatile boolean isChanging;
     private volatile boolean isStopped;
     private TimerHandle timer = TimerHandle.NONE;
 
@@ -83,7 +87,7 @@ public final class CredentialReloader<T> {
     public void watch(Context context, TimerScheduler timers, long pollMillis, Function<T, Future<?>> apply) {
         if (!isStopped) {
             timer = timers.setTimer(
-                    pollMillis,
+                    isChanging ? pollMillis : REST_FACTOR * pollMillis,
                     () -> poll(context, apply).onComplete(polled -> watch(context, timers, pollMillis, apply)));
         }
     }
@@ -112,6 +116,7 @@ public final class CredentialReloader<T> {
         for (WatchedFile file : files) {
             areComplete &= file.poll();
         }
+        isChanging = !areComplete;
         List<CredentialFile> found = files.stream().map(WatchedFile::content).toList();
         return areComplete && (rejection != null || !found.equals(current.files())) ? parse(found) : Optional.empty();
     }
