@@ -18,10 +18,9 @@ final class ExaminedNodeChecks {
             return;
         }
         boolean isForRemote = evidence.others().stream()
-                        .anyMatch(member ->
-                                !EvidenceCollector.isLoopback(member.identity().gossipAddress()))
-                || evidence.node().seedNodes().stream().anyMatch(address -> !EvidenceCollector.isLoopback(address));
-        if (EvidenceCollector.isLoopback(own) && isForRemote) {
+                        .anyMatch(member -> !member.identity().gossipAddress().isLoopback())
+                || evidence.node().seedNodes().stream().anyMatch(address -> !address.isLoopback());
+        if (own.isLoopback() && isForRemote) {
             diagnosis.problem(
                     "the member advertises the loopback address " + own + " to members on other machines",
                     "set --gossip-addr to a HOST:PORT of the member's machine that the other members can reach, and"

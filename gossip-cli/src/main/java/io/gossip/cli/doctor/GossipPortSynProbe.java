@@ -18,8 +18,6 @@ import io.gossip.transport.internal.security.SharedSecret;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
 import java.security.SecureRandom;
@@ -94,7 +92,7 @@ final class GossipPortSynProbe {
 
     private Udp probe(GossipAddress address, int bytes) {
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port()));
+            socket.connect(address.socketAddress());
             for (int i = 0; i < 2 && (secret != null || node.health().answered()); i++) {
                 Udp answer = attempt(socket, syn(node.clusterId(), bytes));
                 if (answer != Udp.SILENT) {

@@ -33,7 +33,7 @@ public final class OpenClusterCheck {
         List<String> open = members.stream()
                 .filter(ListedMember::isLive)
                 .map(ListedMember::identity)
-                .filter(member -> !EvidenceCollector.isLoopback(member.gossipAddress()))
+                .filter(member -> !member.gossipAddress().isLoopback())
                 .sorted(Comparator.comparing(member -> !member.equals(self)))
                 .limit(MAX_MEMBERS)
                 .map(NodeIdentity::nodeId)

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.core.identity;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -67,6 +70,20 @@ public final class GossipAddress implements Comparable<GossipAddress> {
         return bytes.array();
     }
 
+    /** {@return the IP address, without a lookup} An IPv4-mapped address becomes the IPv4 address that it maps. */
+    public InetAddress inetAddress() {
+        try {
+            return InetAddress.getByAddress(ip());
+        } catch (UnknownHostException e) {
+            throw new AssertionError("4 or 16 bytes are always an address", e);
+        }
+    }
+
+    /** {@return the {@linkplain #inetAddress IP address} with the port} */
+    public InetSocketAddress socketAddress() {
+        return new InetSocketAddress(inetAddress(), port);
+    }
+
     /** {@return the UDP port, 0 to 65,535} */
     public int port() {
         return port;
@@ -80,6 +97,11 @@ public final class GossipAddress implements Comparable<GossipAddress> {
     /** {@return whether this is {@code 0.0.0.0} or {@code ::}, which cannot be used as a destination} */
     public boolean isWildcard() {
         return high == 0 && low == 0;
+    }
+
+    /** {@return whether this is {@code ::1} or in {@code 127.0.0.0/8}, IPv4-mapped or not} */
+    public boolean isLoopback() {
+        return inetAddress().isLoopbackAddress();
     }
 
     /** {@return whether this is a multicast or broadcast address, which does not identify a single member} */

@@ -4,6 +4,8 @@ package io.gossip.core.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +30,21 @@ class GossipAddressTest {
     })
     void printsAddressesInTheirShortestForm(String given, String printed) {
         assertThat(GossipAddress.parse(given)).hasToString(printed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.1.1:7, 127.0.1.1, true",
+        "[::1]:7, ::1, true",
+        "[::ffff:127.0.0.1]:7, 127.0.0.1, true",
+        "0.0.0.0:7, 0.0.0.0, false",
+        "[2001:db8::1]:7, 2001:db8::1, false"
+    })
+    void convertsToTheAddressesOfTheJdk(String text, String ip, boolean isLoopback) {
+        GossipAddress address = GossipAddress.parse(text);
+
+        assertThat(address.socketAddress()).isEqualTo(new InetSocketAddress(InetAddress.ofLiteral(ip), 7));
+        assertThat(address.isLoopback()).isEqualTo(isLoopback);
     }
 
     @Test

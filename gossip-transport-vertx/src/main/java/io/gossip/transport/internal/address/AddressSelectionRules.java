@@ -7,7 +7,6 @@ import io.gossip.transport.internal.environment.HostRoutingTable;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NoRouteToHostException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -127,21 +126,21 @@ public final class AddressSelectionRules {
         }
         throw new IllegalArgumentException("listenAddress " + listen + " cannot reach any seed (" + names(others)
                 + "), because "
-                + (ip(listen).isLoopbackAddress() && others.stream().allMatch(AddressSelectionRules::mayBeRemote)
+                + (listen.isLoopback() && others.stream().allMatch(AddressSelectionRules::mayBeRemote)
                         ? "it is a loopback address"
                         : "they use another IP version")
                 + ADVICE + ", or leave it unset to have it chosen");
     }
 
     private boolean mayBeReachable(Seed seed, GossipAddress listen) {
-        boolean isLoopback = ip(listen).isLoopbackAddress();
+        boolean isLoopback = listen.isLoopback();
         boolean isName = HostPort.parse("seedNodes", seed.name()).literal().isEmpty();
         if (seed.addresses().isEmpty() || (isName && !(isLoopback && mayBeRemote(seed)))) {
             return true; // the records of a name can change
         }
         return seed.addresses().stream()
                 .filter(address -> address.isIpv6() == listen.isIpv6() || (listen.isIpv6() && listen.isWildcard()))
-                .map(AddressSelectionRules::ip)
+                .map(GossipAddress::inetAddress)
                 .anyMatch(ip -> !isLoopback
                         || staysOnMachine(ip)
                         || routes.localAddresses().contains(ip));
@@ -179,14 +178,16 @@ public final class AddressSelectionRules {
                     + "); correct the seed addresses (seedNodes, GOSSIP_SEED), or add a route to their network");
         }
         Choice guess = withoutSeed(remote, usable, port);
-        return new Choice(List.of(address(lasting.apply(ip(guess.addresses().get(0))), port)), guess.reason());
+        return new Choice(
+                List.of(address(lasting.apply(guess.addresses().get(0).inetAddress()), port)), guess.reason());
     }
 
     private List<Route> routesTo(List<Seed> remote, Predicate<InetAddress> usable) {
         return networkTargets(remote)
                 .distinct()
-                .filter(target -> usable.test(ip(target)))
-                .flatMap(target -> routes.sourceFor(ip(target)).stream().map(source -> new Route(source, target)))
+                .filter(target -> usable.test(target.inetAddress()))
+                .flatMap(target ->
+                        routes.sourceFor(target.inetAddress()).stream().map(source -> new Route(source, target)))
                 .filter(route -> !staysOnMachine(route.source()))
                 .toList();
     }
@@ -199,18 +200,19 @@ public final class AddressSelectionRules {
         List<InetAddress> defaults = routes.defaultSources();
         return all.stream()
                 .filter(route -> route.target().isIpv6() == all.get(0).target().isIpv6())
-                .filter(route -> !defaults.contains(route.source()) || routes.isOnLink(ip(route.target())))
+                .filter(route -> !defaults.contains(route.source())
+                        || routes.isOnLink(route.target().inetAddress()))
                 .findFirst()
                 .or(() -> all.stream().findFirst());
     }
 
     /** {@return a warning if the seeds of its IP version are all reached from other addresses than the chosen one} */
     public Optional<String> contradiction(GossipAddress chosen) {
-        InetAddress own = ip(chosen);
+        InetAddress own = chosen.inetAddress();
         Predicate<InetAddress> sameVersion = ip -> (ip instanceof Inet4Address) != chosen.isIpv6();
         List<Route> all = routesTo(seeds, sameVersion);
         boolean isConfirmed = all.stream()
-                .anyMatch(route -> ip(route.target()).equals(own)
+                .anyMatch(route -> route.target().inetAddress().equals(own)
                         || routes.lasting(route.source()).equals(routes.lasting(own)));
         return bestRoute(all)
                 .filter(route -> !isConfirmed)
@@ -274,10 +276,10 @@ public final class AddressSelectionRules {
         List<InetAddress> machine = routes.localAddresses();
         List<GossipAddress> own = new ArrayList<>();
         networkTargets(candidates)
-                .filter(address -> usable.test(ip(address)) && machine.contains(ip(address)))
+                .filter(address -> usable.test(address.inetAddress()) && machine.contains(address.inetAddress()))
                 .distinct()
                 .forEach(address -> {
-                    if (own.isEmpty() || ip(own.get(0)).equals(ip(address))) {
+                    if (own.isEmpty() || own.get(0).inetAddress().equals(address.inetAddress())) {
                         own.add(address);
                     }
                 });
@@ -287,7 +289,7 @@ public final class AddressSelectionRules {
     private static Stream<GossipAddress> networkTargets(List<Seed> candidates) {
         return candidates.stream()
                 .flatMap(seed -> seed.addresses().stream())
-                .filter(address -> !staysOnMachine(ip(address)));
+                .filter(address -> !staysOnMachine(address.inetAddress()));
     }
 
     private static boolean mayBeRemote(Seed seed) {
@@ -309,13 +311,5 @@ public final class AddressSelectionRules {
 
     private static GossipAddress address(InetAddress ip, int port) {
         return GossipAddress.of(ip.getAddress(), port);
-    }
-
-    public static InetAddress ip(GossipAddress address) {
-        try {
-            return InetAddress.getByAddress(address.ip());
-        } catch (UnknownHostException wrongLength) {
-            throw new AssertionError(wrongLength);
-        }
     }
 }

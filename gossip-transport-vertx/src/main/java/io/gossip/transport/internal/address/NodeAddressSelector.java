@@ -223,7 +223,7 @@ public final class NodeAddressSelector {
     /** On the loopback, only local discovery leads to another port, because nobody else would look there. */
     private List<GossipAddress> spareAddresses(List<GossipAddress> chosen) {
         GossipAddress first = chosen.get(0);
-        if (pinned != null || AddressSelectionRules.ip(first).isLoopbackAddress()) {
+        if (pinned != null || first.isLoopback()) {
             return List.of();
         }
         return SparePorts.forSeedPort(first.port())
@@ -290,7 +290,7 @@ public final class NodeAddressSelector {
         if (seeds.isEmpty() || seedPoller != null) {
             return Future.succeededFuture(listen);
         }
-        boolean needsNames = AddressSelectionRules.ip(listen).isLoopbackAddress();
+        boolean needsNames = listen.isLoopback();
         if (!needsNames && seeds.stream().anyMatch(seed -> seed.literal().isEmpty())) {
             return Future.succeededFuture(listen);
         }
@@ -349,8 +349,7 @@ public final class NodeAddressSelector {
             return Future.succeededFuture(Optional.empty());
         }
         HostPort host = new HostPort(HostPort.canonicalHost(text).orElse(text), 0);
-        return resolve("-cluster-host", host, network.resolver())
-                .map(address -> Optional.of(AddressSelectionRules.ip(address)));
+        return resolve("-cluster-host", host, network.resolver()).map(address -> Optional.of(address.inetAddress()));
     }
 
     private List<HostPort> configuredSeeds() {

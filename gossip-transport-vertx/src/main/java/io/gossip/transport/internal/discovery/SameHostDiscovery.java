@@ -9,9 +9,6 @@ import io.gossip.transport.internal.startup.NodeStartupInfo;
 import io.gossip.transport.internal.vertx.TimerHandleFactory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -101,11 +98,10 @@ public final class SameHostDiscovery {
     }
 
     /** A starting member that collides with one of these brief binds takes the next port. */
-    private List<GossipAddress> inUse(List<GossipAddress> candidates) throws UnknownHostException {
+    private List<GossipAddress> inUse(List<GossipAddress> candidates) {
         List<GossipAddress> inUse = new ArrayList<>();
         for (GossipAddress address : candidates) {
-            InetAddress ip = InetAddress.getByAddress(address.ip());
-            if (environment.isUdpPortInUse(new InetSocketAddress(ip, address.port()))) {
+            if (environment.isUdpPortInUse(address.socketAddress())) {
                 inUse.add(address);
             }
         }

@@ -19,7 +19,6 @@ import io.gossip.transport.GossipNodeOptions;
 import io.gossip.transport.GossipSocket;
 import io.gossip.transport.PlainDatagrams;
 import io.gossip.transport.Transport;
-import io.gossip.transport.internal.address.AddressSelectionRules;
 import io.gossip.transport.internal.address.FirstFreeAddressBinder;
 import io.gossip.transport.internal.address.NodeAddressSelector;
 import io.gossip.transport.internal.address.SeedPortTransport;
@@ -513,8 +512,8 @@ public final class NodeStarter {
     private void warnAbout(NodeStartupInfo startup) {
         addresses.warnings().forEach(warning -> logger.log(Level.WARNING, warning));
         GossipAddress advertised = startup.self().gossipAddress();
-        boolean isLoopback = AddressSelectionRules.ip(startup.listen()).isLoopbackAddress();
-        if (isLoopback && !AddressSelectionRules.ip(advertised).isLoopbackAddress()) {
+        boolean isLoopback = startup.listen().isLoopback();
+        if (isLoopback && !advertised.isLoopback()) {
             logger.log(
                     Level.WARNING,
                     "This member advertises " + advertised + " but listens on the loopback, at " + startup.listen()

@@ -20,9 +20,7 @@ import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +87,7 @@ public final class NettyUdpSocket extends AbstractGossipSocket {
             opened.fail(failure);
             return;
         }
-        channel.bind(socketAddress(localAddress)).addListener(bound -> {
+        channel.bind(localAddress.socketAddress()).addListener(bound -> {
             if (bound.isSuccess()) {
                 bound(allocator, opened);
             } else {
@@ -124,7 +122,7 @@ public final class NettyUdpSocket extends AbstractGossipSocket {
 
     @Override
     protected Future<Void> doSend(byte[] datagram, GossipAddress target) {
-        InetSocketAddress recipient = socketAddress(target); // may throw, so it comes before the buffer is taken
+        InetSocketAddress recipient = target.socketAddress(); // may throw, so it comes before the buffer is taken
         ChannelFuture written =
                 channel.writeAndFlush(new DatagramPacket(SharedEventLoopUdpBuffers.toSend(datagram), recipient));
         return written.isSuccess() ? context.succeededFuture() : awaitWrite(written);
@@ -159,15 +157,6 @@ public final class NettyUdpSocket extends AbstractGossipSocket {
     /** Closes the channel as a failure of the operating system would. For tests. */
     public void breakChannel() {
         channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
-    }
-
-    // Both conversions work on bytes, so neither calls a resolver.
-    private static InetSocketAddress socketAddress(GossipAddress address) {
-        try {
-            return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
-        } catch (UnknownHostException e) {
-            throw new AssertionError("the JDK rejected the address " + address + "; please report this bug", e);
-        }
     }
 
     // Drops the scope of a link-local address.
