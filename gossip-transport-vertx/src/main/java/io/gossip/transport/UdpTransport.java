@@ -4,7 +4,6 @@ package io.gossip.transport;
 import io.gossip.config.internal.text.ErrorTextSanitizer;
 import io.gossip.core.identity.GossipAddress;
 import io.gossip.transport.internal.logging.VertxAwareLoggerFactory;
-import io.gossip.transport.internal.option.NodeDefaults;
 import io.gossip.transport.internal.option.NodeOptionTable;
 import io.gossip.transport.internal.socket.NettyUdpSocket;
 import io.gossip.transport.internal.socket.VertxUdpSocket;
@@ -28,7 +27,7 @@ public final class UdpTransport implements Transport {
     private static final Logger LOG = VertxAwareLoggerFactory.of(UdpTransport.class);
 
     /** The default size of the receive buffer: 1 MiB. */
-    public static final int DEFAULT_RECEIVE_BUFFER_BYTES = NodeDefaults.DEFAULT_RECEIVE_BUFFER_BYTES;
+    public static final int DEFAULT_RECEIVE_BUFFER_BYTES = GossipNodeOptions.DEFAULT_RECEIVE_BUFFER_BYTES;
 
     private final int receiveBufferBytes;
     private final boolean plainSocket;

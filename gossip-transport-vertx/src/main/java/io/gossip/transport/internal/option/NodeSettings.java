@@ -109,7 +109,7 @@ public final class NodeSettings {
                 ? set
                 : Math.max(
                         NodeOptionTable.MIN_STATE_BYTES,
-                        Math.min(NodeDefaults.DEFAULT_MAX_STATE_BYTES, heapBytes / STATE_HEAP_DIVISOR));
+                        Math.min(NodeOptionTable.DEFAULT_MAX_STATE_BYTES, heapBytes / STATE_HEAP_DIVISOR));
     }
 
     /** Rejects a policy that encrypts without a secret, because the user may wrongly assume that traffic is protected. */
