@@ -41,7 +41,7 @@ public final class BusPublisher {
     // Confined to the executor.
     private @Nullable SnapshotUpdate last;
 
-    private BusPublisher(
+    BusPublisher(
             Vertx vertx,
             String membersAddress,
             String keysAddress,
@@ -96,7 +96,7 @@ public final class BusPublisher {
     }
 
     /** Returns the consumer of the initial publications, which precede the first snapshot. The state limits their size. */
-    private Consumer<ClusterPublication> follow(InProcessSnapshotPublisher snapshots) {
+    Consumer<ClusterPublication> follow(InProcessSnapshotPublisher snapshots) {
         snapshots.addReader(this::add);
         return publication -> {
             if (!hasSnapshot) {
@@ -134,6 +134,7 @@ public final class BusPublisher {
         } else {
             members.publishDifference(before, update, Footprint::of);
             keys.publishDifference(before, update, Footprint::of);
+            Difference.members(before, update).forEach(change -> dropRemoved(change, update));
         }
     }
 
@@ -141,14 +142,19 @@ public final class BusPublisher {
         switch (publication) {
             case KeysPublication change -> keys.publish(change, Footprint.of(change), after);
             case MembersPublication change -> {
-                if (after != null && !change.removed().isEmpty()) {
-                    // A subscriber drops the keys of these members. It must not get them later, but all of them if one
-                    // returns.
-                    keys.advance(after);
-                    keys.amend(known -> Difference.without(change.removed(), known));
+                if (after != null) {
+                    dropRemoved(change, after);
                 }
                 members.publish(change, Footprint.of(change), after);
             }
+        }
+    }
+
+    /** A subscriber drops the keys of removed members. It must not get them later, but all of them if one returns. */
+    private void dropRemoved(MembersPublication change, SnapshotUpdate after) {
+        if (!change.removed().isEmpty()) {
+            keys.advance(after);
+            keys.amend(known -> Difference.without(change.removed(), known));
         }
     }
 }
