@@ -4,6 +4,7 @@ package io.gossip.web;
 import static io.gossip.web.WebFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.gossip.core.state.KeyMutation;
 import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipService;
@@ -15,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.client.HttpResponse;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks in allocated bytes that long polls of other data add nothing to a change at a real member. */
+/** Checks in allocated bytes that other offers and long polls of other data add nothing to a change at a real member. */
 class ChangeCostIT {
     private static final int POLLS = 40;
 
@@ -63,6 +65,27 @@ class ChangeCostIT {
         await(registry.offer("other3", 9_001));
         assertThat(await(others.get(3)).bodyAsJsonObject().getJsonArray("providers"))
                 .hasSize(2);
+    }
+
+    @Test
+    void theOtherOffersOfAMemberAddLittleToAnOffer() {
+        long few = leastBytesToOffer(0, 15);
+        long many = leastBytesToOffer(15, 150);
+
+        System.out.println("ChangeCostIT: an offer takes " + few + " bytes beside 15, and " + many + " beside 150");
+        assertThat(many).isLessThan(few * 3 / 2);
+    }
+
+    /** Makes more offers, and measures the last ten. */
+    private long leastBytesToOffer(int from, int to) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long least = Long.MAX_VALUE;
+        for (int i = from; i < to; i++) {
+            long before = threads.getTotalThreadAllocatedBytes();
+            await(registry.offer("s" + i, 9_000));
+            least = i < to - 10 ? least : Math.min(least, threads.getTotalThreadAllocatedBytes() - before);
+        }
+        return least;
     }
 
     @Test

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.eventbus.internal.discovery;
 
+import io.gossip.core.identity.NodeIdentity;
 import io.gossip.eventbus.internal.index.OfferKey;
 import io.gossip.eventbus.internal.index.StatesKey;
 import io.gossip.transport.GossipNode;
@@ -114,12 +115,16 @@ final class Claims {
 
     /** Offers that fail their check count too, so that they can return. */
     void requireRoom(GossipNode node, List<OfferKey> added, @Nullable Claim replaced) {
-        Map<String, Integer> sizes = new HashMap<>();
-        added.forEach(offer -> sizes.merge(offer.key(), offer.bytes(node.self()), Math::max));
-        for (Claim claim : select(other -> other.isAt(node) && other.isActive() && !other.equals(replaced))) {
-            sizes.merge(claim.offer.key(), claim.offer.bytes(node.self()), Math::max);
+        NodeIdentity self = node.self();
+        List<Claim> kept = select(other -> other.isAt(node) && other.isActive() && !other.equals(replaced));
+        long bytes = kept.stream().mapToLong(claim -> claim.bytes(self)).sum()
+                + added.stream().mapToLong(offer -> offer.bytes(self)).sum();
+        if (bytes > OfferKey.MAX_BYTES) { // only now does it matter that several claims can share a key
+            Map<String, Integer> sizes = new HashMap<>();
+            added.forEach(offer -> sizes.merge(offer.key(), offer.bytes(self), Math::max));
+            kept.forEach(claim -> sizes.merge(claim.offer.key(), claim.bytes(self), Math::max));
+            bytes = sizes.values().stream().mapToLong(Integer::longValue).sum();
         }
-        long bytes = sizes.values().stream().mapToLong(Integer::longValue).sum();
         if (bytes > OfferKey.MAX_BYTES) {
             String others = added.size() > 1 ? " and " + (added.size() - 1) + " more" : "";
             throw new Offers.TooLargeException(
