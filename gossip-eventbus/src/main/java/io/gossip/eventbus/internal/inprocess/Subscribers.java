@@ -32,6 +32,10 @@ public final class Subscribers<T> {
         return byTopic.isEmpty();
     }
 
+    public synchronized boolean has(String topic) {
+        return byTopic.containsKey(topic);
+    }
+
     public synchronized void collectAll(Set<T> target) {
         byTopic.values().forEach(target::addAll);
     }

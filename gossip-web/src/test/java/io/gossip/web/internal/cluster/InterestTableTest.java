@@ -25,12 +25,18 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each poll in these tests is its own interest. */
 class InterestTableTest {
     private ClusterPicture own = RandomCluster.first();
     private ClusterPicture view = own;
-    private final InterestTable<Interest> table = new InterestTable<>(() -> PictureInternals.index(own));
+    private int indexReads;
+    private final InterestTable<Interest> table = new InterestTable<>(() -> {
+        indexReads++;
+        return PictureInternals.index(own);
+    });
 
     private static List<Interest> interests() {
         List<Interest> all = new ArrayList<>(List.of(new Interest.Members(), new Interest.Offers(Optional.empty())));
@@ -48,10 +54,14 @@ class InterestTableTest {
     }
 
     /** The member runs ahead of the view, and polls come and go, as they do in a server. */
-    @Test
-    void noPollKeepsOutdatedDataOnceTheViewHasCaughtUp() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noPollKeepsOutdatedDataOnceTheViewHasCaughtUp(boolean pollsAllOffers) {
         Random random = new Random(RandomSeed.get());
         List<Interest> interests = interests();
+        if (!pollsAllOffers) { // with that poll, no offer is skipped
+            interests.remove(new Interest.Offers(Optional.empty()));
+        }
         Queue<ClusterPublication> backlog = new ArrayDeque<>();
         Map<Interest, Object> held = new HashMap<>();
         int answered = 0;
@@ -153,6 +163,19 @@ class InterestTableTest {
         write(OfferKey.PREFIX + "s1/1", "malformed");
 
         assertThat(table.concernedBy(offered, view.after(offered))).containsExactly(poll);
+    }
+
+    @Test
+    void anOfferThatNobodyPollsNeedsNoIndex() {
+        Interest poll = new Interest.Offers(Optional.of("s0"));
+        table.add(poll, poll, view);
+        publish("ready", "v");
+        int before = indexReads;
+
+        assertThat(publish(OfferKey.PREFIX + "s01/1", offer("s01"))).isEmpty();
+
+        assertThat(indexReads).isEqualTo(before);
+        assertThat(publish(OfferKey.PREFIX + "s0/1", offer("s0"))).containsExactly(poll);
     }
 
     private static String offer(String name) {
