@@ -6,6 +6,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.ClusterPublication;
 import io.gossip.eventbus.KeysPublication;
 import io.gossip.eventbus.MemberPicture;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,18 +32,26 @@ public record SnapshotUpdate(
         Map<NodeIdentity, Optional<MemberPicture>> unsettled) {
     /** Returns the members that a {@link io.gossip.eventbus.ReadyPublication} lists, in identity order. */
     public List<MemberPicture> ready() {
-        return picture.members().stream()
-                .filter(MemberPicture::isLive)
-                .flatMap(member -> ready(member.identity()).stream())
-                .toList();
+        List<MemberPicture> ready = new ArrayList<>(picture.members().size());
+        String laterId = null; // the generations of a node id are adjacent, and only its latest live one counts
+        for (MemberPicture member : picture.members().reversed()) {
+            if (member.isLive() && !member.identity().nodeId().equals(laterId)) {
+                laterId = member.identity().nodeId();
+                shown(member).ifPresent(ready::add);
+            }
+        }
+        return List.copyOf(ready.reversed());
     }
 
     /** Returns one of the {@link #ready()} members. */
     public Optional<MemberPicture> ready(NodeIdentity identity) {
         return picture.member(identity.nodeId())
                 .filter(latest -> latest.identity().equals(identity))
-                .flatMap(member -> unsettled.getOrDefault(identity, Optional.of(member)))
-                .filter(picture::isReady);
+                .flatMap(this::shown);
+    }
+
+    private Optional<MemberPicture> shown(MemberPicture latest) {
+        return unsettled.getOrDefault(latest.identity(), Optional.of(latest)).filter(picture::isReady);
     }
 
     /** Returns whether a reader that has seen the given update already has this state or a later one. */

@@ -7,6 +7,7 @@ import io.gossip.eventbus.ClusterPicture;
 import io.gossip.eventbus.MemberPicture;
 import io.gossip.eventbus.internal.inprocess.SnapshotUpdate;
 import io.gossip.eventbus.internal.json.JsonFieldCodec;
+import io.gossip.eventbus.internal.picture.PictureInternals;
 import io.gossip.web.internal.cluster.ConditionalLongPollHandler;
 import io.gossip.web.internal.cluster.DataSelection;
 import io.gossip.web.internal.cluster.Interest;
@@ -68,8 +69,10 @@ public final class MemberResources {
         clusterSummary = new CoalescingRenderer<>(vertx, MemberResources::summary);
         lists = new QueryDocumentCache<>(
                 vertx,
-                update -> EntityTag.of(
-                        update.picture(), Integer.toString(update.unsettled().size())),
+                update -> List.of(
+                        PictureInternals.epoch(update.picture()),
+                        update.picture().sequence(),
+                        update.unsettled().size()),
                 query -> summaries.list(query.filter(), query.onData()));
     }
 

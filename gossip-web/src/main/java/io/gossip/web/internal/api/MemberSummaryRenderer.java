@@ -21,7 +21,6 @@ import io.gossip.web.internal.rendering.DataDigest;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.MemberFragmentCache;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
-import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.gossip.web.internal.rendering.Utf8JsonWriter;
 import io.gossip.web.internal.routing.LastResult;
 import io.vertx.core.json.JsonArray;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Renders the bodies of {@code GET /api/v1/members} and {@code GET /api/v1/members/{nodeId}}. The list is built from
@@ -46,12 +44,23 @@ final class MemberSummaryRenderer {
     static final String LIST = "members-v1";
     static final String ONE = "member";
     private static final int MAX_FILTERS_WITH_KEYS = 64;
-    private static final SharedResponseChunks NO_FIELD = new SharedResponseChunks(List.of());
+
+    // Each write of a member renders its summary again, and leaves these values as they were.
+    private static final LastResult<String, Optional<String>> ADDRESSES =
+            new LastResult<>(text -> HttpAddress.parse(text).map(HttpAddress::toString));
+    private static final LastResult<String, Optional<List<String>>> VERSIONS =
+            new LastResult<>(MemberSummaryRenderer::parseVersions);
+    private static final LastResult<String, DataDigest> CLUSTER_IDS = new LastResult<>(DataDigest::of);
 
     /** The fields that differ between members that agree, or change with writes of unrelated keys. */
     private static final List<String> NOT_DATA = List.of("since_ms", "keys", "max_version", "last_gc_version");
 
     private final LastResult<SnapshotUpdate, List<MemberPicture>> ready = new LastResult<>(SnapshotUpdate::ready);
+
+    /** A poll asks for a tag, and then for the document that carries it. */
+    private final LastResult<Map.Entry<Filter, SnapshotUpdate>, EntityTag> dataTags =
+            new LastResult<>(asked -> computeDataTag(asked.getKey(), asked.getValue()));
+
     private final Summaries ofAll = new Summaries();
 
     /** These are apart, because a ready member is shown with its former keys during a reset. */
@@ -126,21 +135,25 @@ final class MemberSummaryRenderer {
         boolean isReady = filter.state() == State.READY;
         List<MemberPicture> candidates =
                 isReady ? ready.of(update) : update.picture().members();
-        int[] positions = IntStream.range(0, candidates.size())
-                .filter(i -> filter.matches(candidates.get(i)))
-                .toArray();
-        return new Shown(isReady ? ofReady : ofAll, candidates, positions);
+        int[] positions = new int[candidates.size()];
+        int count = 0;
+        for (int i = 0; i < positions.length; i++) {
+            if (filter.matches(candidates.get(i))) {
+                positions[count++] = i;
+            }
+        }
+        return new Shown(isReady ? ofReady : ofAll, candidates, Arrays.copyOf(positions, count));
     }
 
     /** Returns a function that renders the members that match a filter, and reuses the values of unchanged ones. */
     Function<SnapshotUpdate, RenderedJsonDocument> list(Filter filter, boolean onData) {
-        MemberFragmentCache<SharedResponseChunks> fields = new MemberFragmentCache<>(member ->
-                filter.keys().map(prefix -> MemberValues.json(member, prefix)).orElse(NO_FIELD));
+        MemberFragmentCache<MemberValues.Field> fields = new MemberFragmentCache<>(
+                (member, earlier) -> MemberValues.field(member, filter.keys().orElseThrow(), earlier));
         return update -> {
             ClusterPicture picture = update.picture();
             Shown shown = select(filter, update);
             List<byte[]> summaries = shown.among(shown.summaries().fragments.of(shown.candidates()));
-            List<SharedResponseChunks> added = fields.of(shown.members());
+            List<MemberValues.Field> added = filter.keys().isEmpty() ? List.of() : fields.of(shown.members());
             ChunkedBodyBuilder target = new ChunkedBodyBuilder();
             target.append("{\"sequence\":" + Long.toUnsignedString(picture.sequence()) + ",\"cluster_id\":");
             target.append(Utf8JsonWriter.bytes(picture.clusterId()));
@@ -148,8 +161,13 @@ final class MemberSummaryRenderer {
             for (int i = 0; i < summaries.size(); i++) {
                 byte[] summary = summaries.get(i);
                 target.write(summary, 0, summary.length - 1); // without its closing brace
-                target.append(added.get(i));
-                target.append(i + 1 < summaries.size() ? "}," : "}");
+                if (!added.isEmpty()) {
+                    target.append(added.get(i).json());
+                }
+                target.write('}');
+                if (i + 1 < summaries.size()) {
+                    target.write(',');
+                }
             }
             target.append("]}");
             return new RenderedJsonDocument(onData ? dataTag(filter, update) : filter.tag(update), target.finish());
@@ -162,8 +180,12 @@ final class MemberSummaryRenderer {
     }
 
     EntityTag dataTag(Filter filter, SnapshotUpdate update) {
+        return dataTags.of(Map.entry(filter, update));
+    }
+
+    private EntityTag computeDataTag(Filter filter, SnapshotUpdate update) {
         Shown shown = select(filter, update);
-        DataDigest sum = DataDigest.of(update.picture().clusterId());
+        DataDigest sum = CLUSTER_IDS.of(update.picture().clusterId());
         for (DataDigest summary : shown.among(shown.summaries().digests.of(shown.candidates()))) {
             sum = sum.plus(summary);
         }
@@ -244,12 +266,16 @@ final class MemberSummaryRenderer {
     }
 
     private static Optional<String> http(MemberPicture member) {
-        return member.value(ReservedKeys.HTTP).flatMap(HttpAddress::parse).map(HttpAddress::toString);
+        return member.value(ReservedKeys.HTTP).flatMap(ADDRESSES::of);
+    }
+
+    private static Optional<List<String>> protocolVersions(MemberPicture member) {
+        return member.value(ReservedKeys.PROTOCOL).flatMap(VERSIONS::of);
     }
 
     // The value is untrusted, and newer members may list versions that this one does not know.
-    private static Optional<List<String>> protocolVersions(MemberPicture member) {
-        return member.value(ReservedKeys.PROTOCOL)
+    private static Optional<List<String>> parseVersions(String value) {
+        return Optional.of(value)
                 .filter(text -> text.matches("[0-9]{1,3}(,[0-9]{1,3}){0,9}"))
                 .map(text -> Arrays.stream(text.split(",", -1))
                         .map(number -> "v" + number)

@@ -48,14 +48,36 @@ record MemberValues(List<EntryChunk> chunks, DataDigest sum, DataDigest digest) 
                         sum.tag().text()));
     }
 
-    /** Returns the field with a comma before it. */
-    static SharedResponseChunks json(MemberPicture member, String prefix) {
+    /**
+     * The encoded field.
+     *
+     * @param chunks the entries that it shows
+     * @param json the field with a comma before it
+     */
+    record Field(List<EntryChunk> chunks, SharedResponseChunks json) {}
+
+    /** Encodes the field. The prefix can cut the first and the last chunk, whose JSON only the earlier field has kept. */
+    static Field field(MemberPicture member, String prefix, @Nullable Field earlier) {
+        List<EntryChunk> chunks = new ArrayList<>(find(member, prefix));
+        if (earlier != null && !earlier.chunks.isEmpty() && !chunks.isEmpty()) {
+            reuse(chunks, 0, earlier.chunks.getFirst());
+            reuse(chunks, chunks.size() - 1, earlier.chunks.getLast());
+        }
+        List<SharedResponseChunks> parts = new ArrayList<>(chunks.size());
+        for (EntryChunk chunk : chunks) {
+            parts.add(chunk.derive(JSON));
+        }
         ChunkedBodyBuilder target = new ChunkedBodyBuilder();
         target.append(",\"values\":{");
-        target.appendElements(
-                find(member, prefix).stream().map(chunk -> chunk.derive(JSON)).toList());
-        target.append("}");
-        return target.finish();
+        target.appendElements(parts);
+        target.write('}');
+        return new Field(chunks, target.finish());
+    }
+
+    private static void reuse(List<EntryChunk> chunks, int at, EntryChunk earlier) {
+        if (chunks.get(at).entries().equals(earlier.entries())) {
+            chunks.set(at, earlier);
+        }
     }
 
     private static SharedResponseChunks fields(List<KeyMutation> entries) {
@@ -65,7 +87,9 @@ record MemberValues(List<EntryChunk> chunks, DataDigest sum, DataDigest digest) 
     }
 
     private static List<EntryChunk> find(MemberPicture member, String prefix) {
-        return new KeyQuery(prefix, ReservedKeys.isReserved(prefix), Optional.empty(), KeyQuery.ALL)
+        // Only a prefix that is shorter than that of the reserved keys can match some that it must hide.
+        boolean hidesNothing = ReservedKeys.isReserved(prefix) || !ReservedKeys.PREFIX.startsWith(prefix);
+        return new KeyQuery(prefix, hidesNothing, Optional.empty(), KeyQuery.ALL)
                 .in(member)
                 .chunks();
     }

@@ -17,6 +17,14 @@ public record SharedResponseChunks(List<Buffer> buffers, long length) {
     }
 
     public SharedResponseChunks(List<Buffer> buffers) {
-        this(buffers, buffers.stream().mapToLong(Buffer::length).sum());
+        this(buffers, lengthOf(buffers));
+    }
+
+    private static long lengthOf(List<Buffer> buffers) {
+        long sum = 0;
+        for (Buffer buffer : buffers) {
+            sum += buffer.length();
+        }
+        return sum;
     }
 }

@@ -169,7 +169,8 @@ public final class SlowClientEvictingBodySender {
     }
 
     private boolean fits(SharedResponseChunks body) {
-        return bytes.contains(body)
+        return bytes.bodies() == 0
+                || bytes.contains(body)
                 || bytes.totalWith(body) <= Math.max(maxBytes, Math.max(bytes.largest(), body.length()) + maxBytes / 4);
     }
 

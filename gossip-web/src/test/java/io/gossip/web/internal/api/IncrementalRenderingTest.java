@@ -21,26 +21,31 @@ import io.gossip.web.FakeNode;
 import io.gossip.web.internal.cluster.HeartbeatSnapshot;
 import io.gossip.web.internal.rendering.EntityTag;
 import io.gossip.web.internal.rendering.RenderedJsonDocument;
+import io.gossip.web.internal.rendering.SharedResponseChunks;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class IncrementalRenderingTest {
-    private static final List<String> PREFIXES = List.of("", "a", "a1", "gossip:x", "z\"é", "z\"é2");
+    private static final List<String> PREFIXES = List.of("", "a", "a1", "go", "gossip:x", "z\"é", "z\"é2");
 
     private final Random random = new Random(RandomSeed.get());
     private final ChitchatStateRenderer states = new ChitchatStateRenderer();
     private final MemberSummaryRenderer lists = new MemberSummaryRenderer();
+    private final Map<String, Function<SnapshotUpdate, RenderedJsonDocument>> tables = new HashMap<>();
     private ClusterPicture picture = pictureOf(List.of());
     private long version;
 
@@ -108,8 +113,7 @@ class IncrementalRenderingTest {
     }
 
     private void checkValues(String prefix) {
-        var filter = new MemberSummaryRenderer.Filter(
-                MemberSummaryRenderer.State.READY, Optional.empty(), Optional.empty(), Optional.of(prefix));
+        MemberSummaryRenderer.Filter filter = withKeys(prefix);
         List<KeyMutation> matching = self().entries(prefix).stream()
                 .filter(entry -> ImmutableMemberEntryTable.isVisible(entry, prefix.startsWith("gossip:")))
                 .map(entry -> FakeNode.entry(entry.key(), entry.value(), 1))
@@ -117,12 +121,43 @@ class IncrementalRenderingTest {
         JsonObject expected = new JsonObject();
         matching.forEach(entry -> expected.put(entry.key(), entry.value()));
 
-        RenderedJsonDocument document = lists.list(filter, true).apply(update(picture));
+        RenderedJsonDocument document = table(prefix);
 
         assertThat(text(document)).as(prefix).endsWith(",\"values\":" + expected.encode() + "}]}");
         assertThat(document.tag())
                 .as("the tag at a member with another history, other versions, and without the other entries")
                 .isEqualTo(new MemberSummaryRenderer().dataTag(filter, update(pictureOf(matching))));
+    }
+
+    private static MemberSummaryRenderer.Filter withKeys(String prefix) {
+        return new MemberSummaryRenderer.Filter(
+                MemberSummaryRenderer.State.READY, Optional.empty(), Optional.empty(), Optional.of(prefix));
+    }
+
+    private RenderedJsonDocument table(String prefix) {
+        return tables.computeIfAbsent(prefix, first -> lists.list(withKeys(prefix), true))
+                .apply(update(picture));
+    }
+
+    @Test
+    void aTableEncodesOnlyTheChunkOfAChangeAndNotThoseThatItsPrefixCuts() {
+        int chunk = ImmutableMemberEntryTable.MAX_CHUNK / 2;
+        picture = pictureOf(IntStream.range(0, 3 * chunk)
+                .mapToObj(i -> FakeNode.entry(
+                        (i == 0 ? "a" : i == 3 * chunk - 1 ? "z" : "k") + (1_000 + i), "v".repeat(400), ++version))
+                .toList());
+        Set<Buffer> known = Collections.newSetFromMap(new IdentityHashMap<>());
+        known.addAll(table("k").body().buffers());
+
+        KeyChange middle = new KeyChange("k" + (1_001 + chunk), "new", ++version, KeyChange.Kind.SET);
+        picture = picture.after(new KeysPublication(1, "c", SELF, false, version, 0, List.of(middle)));
+
+        SharedResponseChunks body = table("k").body();
+        assertThat(body.buffers().stream()
+                        .filter(known::contains)
+                        .mapToLong(Buffer::length)
+                        .sum())
+                .isGreaterThan(body.length() / 2);
     }
 
     private void check(KeyQuery query) {
