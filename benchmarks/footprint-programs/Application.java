@@ -18,7 +18,8 @@ import java.util.List;
  * An application with one route, for {@code benchmarks/footprint}. It prints a line when it has found its seed. For each byte of its
  * input, it prints the bytes of heap in use after a full collection.
  *
- * <p>Arguments: {@code bare}, {@code gossip} or {@code scalecube}, its port, and the port of the seed.
+ * <p>Arguments: {@code bare}, {@code gossip} for both verticles, {@code member} for {@code GossipVerticle} alone, or {@code scalecube};
+ * its port; and the port of the seed. With {@code GOSSIP_SECRET_FILE}, the verticles get no options and read the variables.
  */
 public final class Application {
     private Application() {}
@@ -30,8 +31,8 @@ public final class Application {
         Router router = Router.router(vertx);
         router.get("/").handler(context -> context.end("hello"));
         vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await();
-        if (args[0].equals("gossip")) {
-            WithGossip.join(vertx, port, seedPort);
+        if (args[0].equals("gossip") || args[0].equals("member")) {
+            WithGossip.join(vertx, args[0].equals("gossip"), port, seedPort);
         } else if (args[0].equals("scalecube")) {
             WithScaleCube.join(port, seedPort);
         }
@@ -44,12 +45,21 @@ public final class Application {
 
     /** A class of its own, so that the other sides do not load its library. */
     private static final class WithGossip {
-        static void join(Vertx vertx, int port, int seedPort) {
-            GossipNodeOptions node = new GossipNodeOptions()
-                    .setListenAddress("127.0.0.1:" + port)
-                    .setSeedNodes(List.of("127.0.0.1:" + seedPort));
-            vertx.deployVerticle(new GossipWebVerticle(new GossipWebOptions().setPort(port))).await();
-            vertx.deployVerticle(new GossipVerticle(new GossipOptions().setNode(node))).await();
+        static void join(Vertx vertx, boolean hasWeb, int port, int seedPort) {
+            if (System.getenv("GOSSIP_SECRET_FILE") != null) {
+                if (hasWeb) {
+                    vertx.deployVerticle(new GossipWebVerticle()).await();
+                }
+                vertx.deployVerticle(new GossipVerticle()).await();
+            } else {
+                GossipNodeOptions node = new GossipNodeOptions()
+                        .setListenAddress("127.0.0.1:" + port)
+                        .setSeedNodes(List.of("127.0.0.1:" + seedPort));
+                if (hasWeb) {
+                    vertx.deployVerticle(new GossipWebVerticle(new GossipWebOptions().setPort(port))).await();
+                }
+                vertx.deployVerticle(new GossipVerticle(new GossipOptions().setNode(node))).await();
+            }
             ServiceRegistry services = ServiceRegistry.create(vertx);
             if (port == seedPort) {
                 services.offer("stock", 8080).await();
