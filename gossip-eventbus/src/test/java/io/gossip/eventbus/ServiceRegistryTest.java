@@ -4,6 +4,7 @@ package io.gossip.eventbus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
+import io.gossip.testkit.Allocation;
 import io.gossip.testkit.Waiting;
 import io.vertx.core.eventbus.ReplyException;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +106,25 @@ class ServiceRegistryTest {
     }
 
     @Test
+    void nextAllocatesOnlyItsResultAndFollowsEachChange() {
+        cluster.deploy(offering("a", 7_001, "storage", 0));
+        ServiceRegistry registry = registry("a");
+        Waiting.result(registry.awaitProviders("storage", 1, LONG));
+        ServiceProvider provider = registry.next("storage").orElseThrow();
+        Object[] kept = new Object[1];
+
+        assertThat(Allocation.perStep(100, i -> kept[0] = registry.next("storage")))
+                .isLessThanOrEqualTo(Allocation.perStep(100, i -> kept[0] = Optional.of(provider)));
+
+        Waiting.result(registry.register("storage", 0, "127.0.0.1:81"));
+        Views.until(cluster.view("a"), picture -> !picture.providers("storage").contains(provider));
+        assertThat(registry.next("storage")).map(ServiceProvider::host).hasValue("127.0.0.1:81");
+        Waiting.result(registry.withdraw());
+        Views.until(cluster.view("a"), picture -> picture.providers("storage").isEmpty());
+        assertThat(registry.next("storage")).isEmpty();
+    }
+
+    @Test
     void forgetsTheTurnsOfShardsThatAreGone() {
         cluster.deploy(offering("a", 7_001, "storage", 0));
         ServiceRegistry registry = registry("a");
@@ -113,7 +134,7 @@ class ServiceRegistryTest {
             Waiting.until(() -> registry.next("storage", shard).isPresent(), () -> shard);
         }
 
-        assertThat(registry).extracting("roundRobinCounters", MAP).hasSizeLessThanOrEqualTo(5);
+        assertThat(registry).extracting("rotations", MAP).hasSizeLessThanOrEqualTo(5);
     }
 
     @Test
