@@ -7,6 +7,7 @@ benchmarks/README.md describes the method.
 """
 import contextlib
 import os
+import resource
 import shutil
 import statistics
 import subprocess
@@ -50,13 +51,20 @@ def bare_commands():
     yield "`--version`", fetch, "Java"
 
 
+def cpu_seconds():
+    """Counts the children that have ended, which the members have not."""
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
 def millis(command, expected):
-    begin = time.perf_counter()
+    """Returns the wall time and the CPU time."""
+    cpu, begin = cpu_seconds(), time.perf_counter()
     output = subprocess.check_output(command, text=True, timeout=TIMEOUT_SECONDS)
     end = time.perf_counter()
     if expected not in output:
         raise RuntimeError(f"{command} printed: {output}")
-    return (end - begin) * 1000
+    return (end - begin) * 1000, (cpu_seconds() - cpu) * 1000
 
 
 def report(row, column, value):
@@ -66,7 +74,10 @@ def report(row, column, value):
 def time_commands(column, commands, calls):
     for row, command, expected in commands:
         millis(command, expected)  # the member loads the classes of the route
-        report(row, column, statistics.median(millis(command, expected) for _ in range(calls)))
+        wall, cpu = zip(*(millis(command, expected) for _ in range(calls)))
+        report(row, column, statistics.median(wall))
+        if row == "`members`":
+            report(f"{row}, CPU time", column, statistics.median(cpu))
 
 
 def measure(column, home, work, calls):

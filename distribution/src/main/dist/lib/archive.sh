@@ -2,7 +2,8 @@
 # shellcheck shell=bash
 #
 # Finds the archive that bin/gossip-archive writes, which is an ahead-of-time (AOT) cache of the JVM. It holds loaded and linked
-# classes, so the JVM starts sooner.
+# classes, so the JVM starts sooner. The JVM loads all of them at its start, which takes longer than a command that only asks a member.
+# Those commands therefore have a second, small archive.
 #
 # An archive fits one jar and one JDK, so it cannot be shipped, and its name identifies both. It lies beside the jar, or else in the
 # user's cache. The JVM executes it unchecked, so it counts only if nobody but this user and root could have written it.
@@ -31,7 +32,8 @@ is_protected() { # PATH
         \( -perm -020 -o -perm -002 \) ! -perm -1000 \) -print 2>/dev/null) && [[ -z $unsafe ]]
 }
 
-# Sets "archive_name" to gossip-PLACES-VERSIONS.aot. Fails if JAVA is a wrapper, which may choose another JDK each time.
+# Sets "archive_name" to gossip-PLACES-VERSIONS.aot, and "small_name" to that of the small archive. Fails if JAVA is a wrapper, which
+# may choose another JDK each time.
 name_archive() { # JAVA JAR
     local modules stamps places versions
     modules=$(readlink -f -- "$(command -v -- "$1")") || return 1
@@ -41,6 +43,8 @@ name_archive() { # JAVA JAR
     # Reproducible builds have equal times. The end of a jar lists the checksums of its entries.
     versions=$({ echo "$stamps"; tail -c 2500000 "$2"; } | cksum) || return 1
     archive_name=gossip-${places%% *}-${versions%% *}.aot
+    # shellcheck disable=SC2034 # a result
+    small_name=${archive_name%.aot}-commands.aot
 } 2>/dev/null
 
 cache_directory() {
@@ -56,9 +60,9 @@ accept_archive() { # FILE
 
 is_complete() { [[ -f $1 && $(tail -c ${#ARCHIVE_END} "$1") == "$ARCHIVE_END" ]]; } 2>/dev/null # FILE
 
-# Sets "archive" to a usable file that is called "archive_name".
-find_archive() { # JAR
-    local file=${1%/*}/$archive_name
+# Sets "archive" to a usable file with the name.
+find_archive() { # JAR NAME
+    local file=${1%/*}/$2
     is_complete "$file" && accept_archive "$file" && return 0
-    file=$(cache_directory)/$archive_name && is_complete "$file" && accept_archive "$file"
+    file=$(cache_directory)/$2 && is_complete "$file" && accept_archive "$file"
 }

@@ -65,8 +65,10 @@ class AotCacheIT {
                     for i in 1 2 3; do app/bin/gossip node --version & done
                     wait; trap "" TERM; kill -- -$$'""")).isEqualTo(("gossip " + SourceTree.version() + "\n").repeat(3));
 
-        shell(
-                "until [[ -f $(echo cache/gossip/*) && ! -e cache/gossip/gossip-1-1.aot ]]; do ((SECONDS < 800)); sleep 0.2; done");
+        shell("""
+                until [[ $(ls cache/gossip | xargs) =~ ^[^\\ ]+aot\\ [^\\ ]+aot$ && ! -e cache/gossip/gossip-1-1.aot ]]; do
+                    ((SECONDS < 800)); sleep 0.2
+                done""");
 
         assertThat(shell(LIST_INSTALLATION)).as("after the background job").isEqualTo(installation);
         assertThat(usesArchive("")).as("the archive in the cache").isTrue();
@@ -76,12 +78,23 @@ class AotCacheIT {
     }
 
     @Test
-    void oneArchiveBesideTheJarCoversTheCommands() {
+    void theArchivesBesideTheJarCoverTheCommands() {
         assertThat(usesArchive("")).isTrue();
         assertThat(shell("app/bin/gossip-archive"))
-                .isEqualTo(shell("realpath app/lib/gossip-*"))
+                .isEqualTo(shell("realpath app/lib/gossip-*[0-9].aot"))
                 .hasLineCount(1);
         assertThat(directory.resolve("data")).as("the user's data directory").doesNotExist();
+    }
+
+    /** The JVM loads every class of its archive. That of a member has about 7,700. */
+    @Test
+    void aCommandThatAsksAMemberLoadsNoClassesOfOne() {
+        String log = "JAVA_OPTS=-Xlog:class+load app/bin/gossip ";
+
+        assertThat(shell(log + "members --help").lines())
+                .noneMatch(line -> line.contains("io.netty."))
+                .hasSizeLessThan(4_000);
+        assertThat(shell(log + "node --help")).containsPattern("io\\.netty\\.\\S+ source: shared objects file");
     }
 
     @ParameterizedTest
@@ -136,7 +149,7 @@ class AotCacheIT {
 
     @Test
     void ignoresAndReplacesATruncatedArchive() {
-        shell("truncate -s 20000000 app/lib/*.aot");
+        shell("truncate -s 10000000 app/lib/*.aot");
 
         assertThat(shell("JAVA_OPTS=-XX:AOTMode=auto app/bin/gossip --version 2>&1"))
                 .hasLineCount(1);
