@@ -60,6 +60,7 @@ final class Row {
             new Row("rollout-8-workers", r -> ok(125)).workers(8).rollout(), // two providers are 94 % busy
 
             // In the traps, a balancer that adapts can do worse than one that takes the providers in turn.
+            new Row("trap-2x-for-a-minute", r -> ok(200)).workers(4).load(120, 60), // they can answer 3,600
             new Row("trap-one-thread-4x", r -> ok(100)).workers(1),
             new Row("trap-503-beside-200ms", r -> r.isHit() ? error(503) : ok(200)),
             new Row("trap-one-404", r -> r.isHit() ? error(404) : ok(60)),

@@ -15,6 +15,9 @@ record CallWorkload(int providers, int clients, HttpVersion version, List<Call> 
     /** The first provider can be slower than the others. */
     record Call(long at, int client, long timeout, long millisAtFirst, long millisAtOthers) {}
 
+    /** The calls that an outage fails for each client and provider. */
+    static final int OUTAGE_CALLS = 6;
+
     /** The last is that of a long poll. */
     private static final long[] TIMEOUTS = {300, 1_000, 2_000, 5_000, 5_000, 10_000, 60_000};
 
@@ -43,6 +46,27 @@ record CallWorkload(int providers, int clients, HttpVersion version, List<Call> 
         calls.sort(Comparator.comparingLong(Call::at));
         HttpVersion version = random.nextInt(3) == 0 ? HttpVersion.HTTP_2 : HttpVersion.HTTP_1_1;
         return new CallWorkload(random.nextInt(1, 6), clients, version, calls);
+    }
+
+    /** Returns 40 calls a second for some time, with a timeout of 5 s, to one provider whose latency rises evenly and then stays. */
+    static CallWorkload steady(long length, long firstMillis, long lastMillis, long ramp) {
+        List<Call> calls = new ArrayList<>();
+        for (long at = 0; at < length; at += 25) {
+            long millis = firstMillis + (lastMillis - firstMillis) * Math.min(at, ramp) / ramp;
+            calls.add(new Call(at, 0, 5_000, millis, millis));
+        }
+        return new CallWorkload(1, 1, HttpVersion.HTTP_1_1, calls);
+    }
+
+    /** Returns these calls after some that miss their timeout, and turn on the limit of each client at each provider. */
+    CallWorkload afterAnOutage() {
+        List<Call> all = new ArrayList<>();
+        for (int i = 0; i < OUTAGE_CALLS * providers * clients; i++) {
+            all.add(new Call(0, i % clients, 5_000, 6_000, 6_000));
+        }
+        calls.forEach(call ->
+                all.add(new Call(5_100 + call.at, call.client, call.timeout, call.millisAtFirst, call.millisAtOthers)));
+        return new CallWorkload(providers, clients, version, all);
     }
 
     /** Returns how far responses have slowed down at a time, from 0 to 1. That happens suddenly or gradually, and may end. */

@@ -124,6 +124,49 @@ class ClientWorkloadsTest {
                 .hasSizeBetween(1, 100);
     }
 
+    /** The counts are those of 0.10.0, including the calls of the outage. */
+    @ParameterizedTest
+    @CsvSource({"1, 121", "2, 87", "3, 328", "4, 1359", "5, 60", "9, 96", "12, 235", "15, 487", "27, 139"})
+    void afterAnOutageAHealthyWorkloadFailsNoMoreCallsThanWithALimitThatEndsByTime(long seed, int failed) {
+        assertFailsAtMost(failed, CallWorkload.random(seed).afterAnOutage());
+    }
+
+    /** A latency that rises to about half of the timeout resembles a queue most. */
+    @ParameterizedTest
+    @CsvSource({"3000, 3000, 1, 278", "2500, 2500, 1, 242", "200, 3000, 8000, 6", "900, 2550, 3000, 136"})
+    void afterAnOutageASlowProviderFailsNoMoreCallsThanWithALimitThatEndsByTime(
+            long firstMillis, long lastMillis, long ramp, int failed) {
+        assertFailsAtMost(
+                failed,
+                CallWorkload.steady(25_000, firstMillis, lastMillis, ramp).afterAnOutage());
+    }
+
+    /** The random delays of the network move the calls that the limit fails by up to 5 %, in any release. */
+    private static void assertFailsAtMost(int failed, CallWorkload workload) {
+        int outage = CallWorkload.OUTAGE_CALLS * workload.providers() * workload.clients();
+        assertThat(failures(workload, true)).hasSizeBetween(outage, failed + (failed - outage) / 20);
+    }
+
+    /** The provider answers 20 calls a second, in order, whether their callers still wait or not. */
+    @Test
+    void aMinuteOfDoubleLoadUsesMostOfTheCapacityAndASlowRecoveryEndsTheLimit() {
+        Simulation.run(1, simulation -> {
+            Rig rig = new Rig(simulation, 1, 1, HttpVersion.HTTP_1_1, true);
+            long start = simulation.nowNanos();
+            long[] freeAt = {0};
+            rig.answer = (provider, request) -> {
+                long now = (simulation.nowNanos() - start) / 1_000_000;
+                freeAt[0] = Math.max(freeAt[0] + 50, now + 200);
+                // Without a queue, that latency would keep the backlog and the rate exactly as they are.
+                rig.respondAfter(now < 60_000 ? freeAt[0] - now : 2_500, request, 200);
+            };
+            rig.run(CallWorkload.steady(85_000, 0, 0, 1).calls());
+
+            assertThat(rig.failed).filteredOn(call -> call.at() < 60_000).hasSizeLessThan(2_400 - 1_200 * 85 / 100);
+            assertThat(rig.failed).filteredOn(call -> call.at() > 75_000).isEmpty();
+        });
+    }
+
     /** The first of two providers is sick for ten minutes. */
     @ParameterizedTest
     @CsvSource({"503, 16, 5", "hang, 16, 5", "503, 1, 0.5"})
@@ -177,6 +220,7 @@ class ClientWorkloadsTest {
     /** The clients and their servers. The caller's member makes all offers, because gossip is not the subject. */
     private static final class Rig {
         final List<String> failures = new ArrayList<>();
+        final List<Call> failed = new ArrayList<>();
         BiConsumer<Integer, HttpServerRequest> answer = (provider, request) ->
                 respondAfter(Long.parseLong(request.path().split("/", -1)[provider == 0 ? 1 : 2]), request, 200);
         int handledByFirst;
@@ -269,6 +313,7 @@ class ClientWorkloadsTest {
                     open--;
                     if (result.failed()) {
                         failures.add(call + ": " + result.cause());
+                        failed.add(call);
                     }
                 });
             }
