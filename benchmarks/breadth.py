@@ -183,6 +183,8 @@ COMMANDS = ["members", "services", "keys"]
 CLUSTERED_ROWS = [
     Row("cluster manager: a request to an event bus service", LARGE, java("bus-request", 100)),
     Row("cluster manager: a read of a map", GOSSIP, java("map-get", 100), unit="ns"),
+    Row("cluster manager: a read of one of 500 session attributes", LARGE, java("session-read")),
+    Row("cluster manager: a change of one of 500 session attributes", LARGE, java("session-change")),
 ]
 
 

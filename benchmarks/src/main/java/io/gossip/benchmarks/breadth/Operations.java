@@ -77,6 +77,8 @@ final class Operations {
             case "json-members" -> after(() -> write(1), () -> request(JsonObject.of("action", "members")));
             case "bus-request" -> pair()::requests;
             case "map-get" -> pair()::reads;
+            case "session-read" -> pair()::readAttribute;
+            case "session-change" -> pair()::changeAttribute;
             default -> throw new IllegalArgumentException("There is no operation '" + name + "'");
         };
     }
