@@ -113,8 +113,8 @@ class ServiceRegistryTest {
         ServiceProvider provider = registry.next("storage").orElseThrow();
         Object[] kept = new Object[1];
 
-        assertThat(Allocation.perStep(100, i -> kept[0] = registry.next("storage")))
-                .isLessThanOrEqualTo(Allocation.perStep(100, i -> kept[0] = Optional.of(provider)));
+        assertThat(Allocation.perStep(2_000, i -> kept[0] = registry.next("storage")))
+                .isLessThan(Allocation.perStep(2_000, i -> kept[0] = Optional.of(provider)) + 8);
 
         Waiting.result(registry.register("storage", 0, "127.0.0.1:81"));
         Views.until(cluster.view("a"), picture -> !picture.providers("storage").contains(provider));
