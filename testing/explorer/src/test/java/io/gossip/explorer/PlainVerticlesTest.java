@@ -82,10 +82,30 @@ class PlainVerticlesTest {
             assertThat(value(first, "gossip_round_duration_seconds_count"))
                     .isCloseTo(value(first, "gossip_rounds_total"), within(1.0));
             assertThat(value(first, "gossip_http_requests_total")).isOne();
+            assertThat(first)
+                    .contains(
+                            "# TYPE gossip_round_duration_seconds summary",
+                            "gossip_round_duration_seconds_sum{",
+                            "# TYPE gossip_round_duration_seconds_max gauge");
             assertThat(value(first, "gossip_ready")).isOne();
             simulation.sleep(Duration.ofSeconds(10));
             assertThat(value(app.get(WEB, "/metrics"), "gossip_round_duration_seconds_count"))
                     .isCloseTo(value(first, "gossip_round_duration_seconds_count") + 10, within(1.0));
+        });
+    }
+
+    @Test
+    void aFirstScrapeFailsWhileTheMemberDoesNotRespond() {
+        Simulation.run(1, simulation -> {
+            App app = App.start(simulation, true);
+            app.deploy(new GossipWebVerticle());
+            app.deploy(new GossipVerticle());
+            Fault stall = app.process().stallNode();
+
+            assertThat(app.get(WEB, "/metrics")).contains("\"status\":503");
+
+            stall.end();
+            assertThat(app.get(WEB, "/metrics")).contains("gossip_members{");
         });
     }
 

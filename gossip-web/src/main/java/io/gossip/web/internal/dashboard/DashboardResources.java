@@ -10,6 +10,7 @@ import io.gossip.web.internal.routing.RequestParameters;
 import io.gossip.web.internal.routing.ResourceRouter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,8 +80,7 @@ public final class DashboardResources {
                         "Content-Security-Policy", CONTENT_POLICY,
                         "Cross-Origin-Opener-Policy", "same-origin",
                         "Referrer-Policy", "no-referrer"));
-        Map<String, ETaggedStaticResponse> files =
-                FILES.stream().collect(Collectors.toMap(name -> name, DashboardResources::file));
+        Map<String, ETaggedStaticResponse> files = new HashMap<>(); // most members never serve one
         resources.add(HttpResource.at(PATH).readByAnyone(page::respondAsPage));
         resources.add(HttpResource.at(PATH + "/{file}").readByAnyone(context -> sendFile(context, files)));
     }
@@ -116,13 +116,12 @@ public final class DashboardResources {
 
     private static void sendFile(RoutingContext context, Map<String, ETaggedStaticResponse> files) {
         String name = RequestParameters.ignoringUnknown(context).required("file");
-        ETaggedStaticResponse file = files.get(name);
-        if (file == null) {
+        if (!FILES.contains(name)) {
             throw new HttpProblemException(
                     404,
                     "the dashboard has no such file; open /dashboard, or reload the page if the node was upgraded");
         }
-        file.respond(context);
+        files.computeIfAbsent(name, DashboardResources::file).respond(context);
     }
 
     private static ETaggedStaticResponse file(String name) {

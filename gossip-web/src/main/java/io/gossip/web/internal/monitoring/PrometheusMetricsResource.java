@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 package io.gossip.web.internal.monitoring;
 
+import io.gossip.eventbus.internal.lifecycle.ServedRegistry;
 import io.gossip.transport.internal.environment.Workers;
 import io.gossip.web.internal.rendering.FailureResponder;
 import io.gossip.web.internal.routing.HttpProblemException;
@@ -12,6 +13,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads:</b> confined to one context.
  */
 public final class PrometheusMetricsResource {
+    /** Half of the default timeout of a scrape in Prometheus. */
+    private static final long MEMBER_WAIT_SECONDS = 5;
+
     private final Vertx vertx;
     private final Supplier<Future<Supplier<String>>> source;
+    private @Nullable Supplier<String> builtIn;
     private @Nullable Future<Buffer> scraping;
 
     /** Serves the registry that the application has passed, if any. */
@@ -36,7 +42,24 @@ public final class PrometheusMetricsResource {
     /** Serves the built-in registry of an address prefix, which the first scrape creates. */
     public PrometheusMetricsResource(Vertx vertx, String addressPrefix, HttpMeters own) {
         this.vertx = vertx;
-        this.source = () -> TextMeterRegistry.served(vertx, addressPrefix, own);
+        this.source = () -> filled(ServedRegistry.of(vertx, addressPrefix), own);
+    }
+
+    /** Fails if a member has not put its meters into the registry, because no alert on them would fire. */
+    private Future<Supplier<String>> filled(ServedRegistry served, HttpMeters own) {
+        if (builtIn != null && served.registration().succeeded()) {
+            return Future.succeededFuture(builtIn);
+        }
+        Future<Supplier<String>> opened = Workers.RENDER.call(vertx, () -> TextMeterRegistry.open(served, own));
+        return opened.compose(scrape -> {
+            builtIn = scrape;
+            return opened.compose(same -> served.registration())
+                    .timeout(MEMBER_WAIT_SECONDS, TimeUnit.SECONDS) // needs a future with a context
+                    .transform(registered -> registered.succeeded()
+                            ? opened
+                            : Future.failedFuture(new HttpProblemException(
+                                    503, "the member has not registered its meters; retry, and see /health/ready")));
+        });
     }
 
     public void addTo(ResourceRouter resources) {
@@ -66,7 +89,6 @@ public final class PrometheusMetricsResource {
         Future<Buffer> present = scraping;
         if (present == null) {
             present = source.get().compose(scrape -> Workers.RENDER.call(vertx, () -> Buffer.buffer(scrape.get())));
-
             scraping = present;
             present.onComplete(done -> scraping = null);
         }

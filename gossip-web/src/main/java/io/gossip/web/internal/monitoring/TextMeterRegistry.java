@@ -2,17 +2,12 @@
 package io.gossip.web.internal.monitoring;
 
 import io.gossip.eventbus.internal.lifecycle.ServedRegistry;
-import io.gossip.transport.internal.timer.TimerHandle;
-import io.gossip.transport.internal.vertx.TimerHandleFactory;
-import io.gossip.transport.internal.vertx.VertxContextAdapter;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -30,24 +25,11 @@ import java.util.stream.Collectors;
  * <p><b>Threads:</b> thread-safe.
  */
 public final class TextMeterRegistry extends SimpleMeterRegistry {
-    /** Half of the default timeout of a scrape in Prometheus. */
-    private static final long MEMBER_WAIT_MILLIS = 5_000;
-
-    /**
-     * {@return the scrape of the registry that the web verticles with an address prefix share, once their member has put its meters into it} If the
-     * member does not respond, the registry lacks its meters until it does.
-     */
-    static Future<Supplier<String>> served(Vertx vertx, String addressPrefix, HttpMeters own) {
-        ServedRegistry served = ServedRegistry.of(vertx, addressPrefix);
+    /** {@return the scrape of the built-in registry, which the first call creates} That loads Micrometer, so it blocks. */
+    static Supplier<String> open(ServedRegistry served, HttpMeters own) {
         TextMeterRegistry registry = (TextMeterRegistry) served.open(TextMeterRegistry::new);
         own.open(registry);
-        Promise<Void> filled = VertxContextAdapter.current(vertx).promise();
-        TimerHandle limit = TimerHandleFactory.setTimer(vertx, MEMBER_WAIT_MILLIS, filled::tryComplete);
-        served.registration().onComplete(done -> {
-            limit.cancel();
-            filled.tryComplete();
-        });
-        return filled.future().map(done -> registry::scrape);
+        return registry::scrape;
     }
 
     /** {@return the current values of all meters} */
@@ -67,13 +49,19 @@ public final class TextMeterRegistry extends SimpleMeterRegistry {
                 sample(family(families, total, "counter", id), total, id, counter.count());
             }
             case Timer timer -> {
-                StringBuilder summary = family(families, name, "summary", id);
-                sample(summary, name + "_count", id, (double) timer.count());
-                sample(summary, name + "_sum", id, timer.totalTime(TimeUnit.SECONDS));
+                summary(families, name, id, (double) timer.count(), timer.totalTime(TimeUnit.SECONDS));
                 sample(family(families, name + "_max", "gauge", id), name + "_max", id, timer.max(TimeUnit.SECONDS));
             }
+            case FunctionTimer timer -> summary(families, name, id, timer.count(), timer.totalTime(TimeUnit.SECONDS));
             default -> throw new IllegalStateException("cannot write the meter " + id + "; please report this bug");
         }
+    }
+
+    private static void summary(
+            Map<String, StringBuilder> families, String name, Meter.Id id, double count, double sum) {
+        StringBuilder summary = family(families, name, "summary", id);
+        sample(summary, name + "_count", id, count);
+        sample(summary, name + "_sum", id, sum);
     }
 
     private static String suffixed(String name, String suffix) {
