@@ -10,7 +10,7 @@
 #
 # The launcher neither uses nor writes an archive if the JVM's options have -Xshare, a cache or archive of their own, a file of
 # options, a Java agent, options for modules, ZGC or another object layout. It writes none with -XX:AOTMode=auto, for --version, --help,
-# help and generate-completion, in the first process of a container, with less than 1 GiB of memory or 150 MiB of free disk space,
+# help and generate-completion, in the first process of a container, with less than 1 GiB of memory or 200 MiB of free disk space,
 # if the cache is inside the installation, or for a day after a failed attempt. Its job removes archives that are older than 30 days
 # from the cache.
 
