@@ -7,6 +7,7 @@ import io.gossip.eventbus.GossipOptions;
 import io.gossip.eventbus.GossipVerticle;
 import io.gossip.eventbus.OfferOptions;
 import io.gossip.eventbus.ServiceRegistry;
+import io.gossip.eventbus.internal.metrics.CallStats;
 import io.gossip.explorer.CallWorkload.Call;
 import io.gossip.junit.internal.simulation.Member;
 import io.gossip.junit.internal.simulation.Simulation;
@@ -25,11 +26,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,27 +128,51 @@ class ClientWorkloadsTest {
                 .hasSizeBetween(1, 100);
     }
 
-    /** The counts are those of 0.10.0, including the calls of the outage. */
-    @ParameterizedTest
-    @CsvSource({"1, 121", "2, 87", "3, 328", "4, 1359", "5, 60", "9, 96", "12, 235", "15, 487", "27, 139"})
-    void afterAnOutageAHealthyWorkloadFailsNoMoreCallsThanWithALimitThatEndsByTime(long seed, int failed) {
-        assertFailsAtMost(failed, CallWorkload.random(seed).afterAnOutage());
+    @Test
+    void afterAnOutageTheLimitOfAHealthyWorkloadEndsByTime() {
+        assertLimitsEndByTime(Integer.getInteger("gossip.workloads", 12));
+    }
+
+    @Tag("long")
+    @Test
+    void afterAnOutageTheLimitsOfManyHealthyWorkloadsEndByTime() {
+        assertLimitsEndByTime(2_000);
     }
 
     /** A latency that rises to about half of the timeout resembles a queue most. */
     @ParameterizedTest
-    @CsvSource({"3000, 3000, 1, 278", "2500, 2500, 1, 242", "200, 3000, 8000, 6", "900, 2550, 3000, 136"})
-    void afterAnOutageASlowProviderFailsNoMoreCallsThanWithALimitThatEndsByTime(
-            long firstMillis, long lastMillis, long ramp, int failed) {
-        assertFailsAtMost(
-                failed,
-                CallWorkload.steady(25_000, firstMillis, lastMillis, ramp).afterAnOutage());
+    @CsvSource({"3000, 3000, 1", "2500, 2500, 1", "200, 3000, 8000", "900, 2550, 3000"})
+    void afterAnOutageTheLimitOfASlowProviderEndsByTime(long firstMillis, long lastMillis, long ramp) {
+        List<Call> failed =
+                assertLimitEndsByTime(CallWorkload.steady(15_000, firstMillis, lastMillis, ramp), "the slow provider");
+
+        assertThat(failed).allMatch(call -> call.at() < 15_100);
     }
 
-    /** The random delays of the network move the calls that the limit fails by up to 5 %, in any release. */
-    private static void assertFailsAtMost(int failed, CallWorkload workload) {
-        int outage = CallWorkload.OUTAGE_CALLS * workload.providers() * workload.clients();
-        assertThat(failures(workload, true)).hasSizeBetween(outage, failed + (failed - outage) / 20);
+    private static void assertLimitsEndByTime(int count) {
+        for (long seed = FIRST_SEED; seed != FIRST_SEED + count; seed++) {
+            assertLimitEndsByTime(CallWorkload.random(seed), "-Dgossip.randomSeed=" + seed);
+        }
+    }
+
+    /**
+     * A limit that never sees a full queue ends 10 s after the last timeout, as in 0.10.0, and so holds back exactly the same calls.
+     * Counts of failed calls could not show that, because the random delays of the network move them by some percent.
+     *
+     * @return the failed calls
+     */
+    private static List<Call> assertLimitEndsByTime(CallWorkload workload, String name) {
+        return Simulation.call(1, simulation -> {
+            Rig rig = new Rig(simulation, workload.providers(), workload.clients(), workload.version(), true);
+            rig.watchesLimits = true;
+            rig.run(workload.afterAnOutage().calls());
+
+            assertThat(rig.failures)
+                    .as(name)
+                    .hasSizeGreaterThanOrEqualTo(CallWorkload.OUTAGE_CALLS * workload.providers() * workload.clients());
+            assertThat(rig.hasSeenFullQueue).as("a full queue with %s", name).isFalse();
+            return rig.failed;
+        });
     }
 
     /** The provider answers 20 calls a second, in order, whether their callers still wait or not. */
@@ -160,8 +188,10 @@ class ClientWorkloadsTest {
                 // Without a queue, that latency would keep the backlog and the rate exactly as they are.
                 rig.respondAfter(now < 60_000 ? freeAt[0] - now : 2_500, request, 200);
             };
+            rig.watchesLimits = true;
             rig.run(CallWorkload.steady(85_000, 0, 0, 1).calls());
 
+            assertThat(rig.hasSeenFullQueue).isTrue();
             assertThat(rig.failed).filteredOn(call -> call.at() < 60_000).hasSizeLessThan(2_400 - 1_200 * 85 / 100);
             assertThat(rig.failed).filteredOn(call -> call.at() > 75_000).isEmpty();
         });
@@ -224,6 +254,8 @@ class ClientWorkloadsTest {
         BiConsumer<Integer, HttpServerRequest> answer = (provider, request) ->
                 respondAfter(Long.parseLong(request.path().split("/", -1)[provider == 0 ? 1 : 2]), request, 200);
         int handledByFirst;
+        boolean watchesLimits;
+        boolean hasSeenFullQueue;
 
         private final Simulation simulation;
         private final Member caller;
@@ -232,6 +264,7 @@ class ClientWorkloadsTest {
         private final List<HttpClient> clients;
         private final int[] turns;
         private final Random random = new Random(1);
+        private final Map<String, CallStats.Service> stats;
         private int open;
 
         Rig(Simulation simulation, int providers, int clientCount, HttpVersion version, boolean isBalanced) {
@@ -248,6 +281,21 @@ class ClientWorkloadsTest {
                     vertx -> Future.succeededFuture(Stream.generate(() -> client(vertx, version))
                             .limit(clientCount)
                             .toList())));
+            stats = simulation.await(caller.call(vertx -> Future.succeededFuture(
+                    field(CallStats.of(vertx, new GossipOptions().getAddressPrefix()), "services"))));
+        }
+
+        /** Only a response changes what a limit has seen, and no API shows it. */
+        private boolean seesFullQueue() {
+            Set<Object> queues = field(Objects.requireNonNull(stats.get("orders")), "clients");
+            return queues.stream()
+                    .flatMap(queue -> Rig.<Set<Object>>field(queue, "balancer.offered").stream())
+                    .anyMatch(endpoint -> Rig.<Long>field(endpoint, "limit.queuePatience") != 0);
+        }
+
+        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+        private static <T> T field(Object owner, String path) {
+            return (T) FieldSupport.extraction().fieldValue(path, Object.class, owner);
         }
 
         private Member process(String name) {
@@ -311,6 +359,7 @@ class ClientWorkloadsTest {
                 open++;
                 caller.call(vertx -> send(call)).onComplete(result -> {
                     open--;
+                    hasSeenFullQueue |= watchesLimits && seesFullQueue();
                     if (result.failed()) {
                         failures.add(call + ": " + result.cause());
                         failed.add(call);
