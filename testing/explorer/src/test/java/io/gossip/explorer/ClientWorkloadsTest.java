@@ -156,7 +156,7 @@ class ClientWorkloadsTest {
     }
 
     /**
-     * A limit that never sees a full queue ends 10 s after the last timeout, as in 0.10.0, and so holds back exactly the same calls.
+     * A limit that no full queue prolongs ends 10 s after the last timeout, as in 0.10.0, and so holds back exactly the same calls.
      * Counts of failed calls could not show that, because the random delays of the network move them by some percent.
      *
      * @return the failed calls
@@ -170,7 +170,9 @@ class ClientWorkloadsTest {
             assertThat(rig.failures)
                     .as(name)
                     .hasSizeGreaterThanOrEqualTo(CallWorkload.OUTAGE_CALLS * workload.providers() * workload.clients());
-            assertThat(rig.hasSeenFullQueue).as("a full queue with %s", name).isFalse();
+            assertThat(rig.hasProlongedALimit)
+                    .as("a prolonged limit with %s", name)
+                    .isFalse();
             return rig.failed;
         });
     }
@@ -191,7 +193,7 @@ class ClientWorkloadsTest {
             rig.watchesLimits = true;
             rig.run(CallWorkload.steady(85_000, 0, 0, 1).calls());
 
-            assertThat(rig.hasSeenFullQueue).isTrue();
+            assertThat(rig.hasProlongedALimit).isTrue();
             assertThat(rig.failed).filteredOn(call -> call.at() < 60_000).hasSizeLessThan(2_400 - 1_200 * 85 / 100);
             assertThat(rig.failed).filteredOn(call -> call.at() > 75_000).isEmpty();
         });
@@ -255,7 +257,7 @@ class ClientWorkloadsTest {
                 respondAfter(Long.parseLong(request.path().split("/", -1)[provider == 0 ? 1 : 2]), request, 200);
         int handledByFirst;
         boolean watchesLimits;
-        boolean hasSeenFullQueue;
+        boolean hasProlongedALimit;
 
         private final Simulation simulation;
         private final Member caller;
@@ -285,12 +287,21 @@ class ClientWorkloadsTest {
                     field(CallStats.of(vertx, new GossipOptions().getAddressPrefix()), "services"))));
         }
 
-        /** Only a response changes what a limit has seen, and no API shows it. */
-        private boolean seesFullQueue() {
+        /** Only a response prolongs a limit, and no API shows it. */
+        private boolean isAnyLimitProlonged() {
             Set<Object> queues = field(Objects.requireNonNull(stats.get("orders")), "clients");
             return queues.stream()
                     .flatMap(queue -> Rig.<Set<Object>>field(queue, "balancer.offered").stream())
-                    .anyMatch(endpoint -> Rig.<Long>field(endpoint, "limit.queuePatience") != 0);
+                    .anyMatch(endpoint -> isProlonged(field(endpoint, "limit")));
+        }
+
+        private static boolean isProlonged(Object limit) {
+            long patience = field(limit, "queuePatience");
+            long answeredAt = field(limit, "answeredAt");
+            long overloadedAt = field(limit, "overloadedAt");
+            return patience != 0
+                    && answeredAt + patience / 10 - overloadedAt
+                            > Duration.ofSeconds(10).toNanos();
         }
 
         @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
@@ -359,7 +370,7 @@ class ClientWorkloadsTest {
                 open++;
                 caller.call(vertx -> send(call)).onComplete(result -> {
                     open--;
-                    hasSeenFullQueue |= watchesLimits && seesFullQueue();
+                    hasProlongedALimit |= watchesLimits && isAnyLimitProlonged();
                     if (result.failed()) {
                         failures.add(call + ": " + result.cause());
                         failed.add(call);
