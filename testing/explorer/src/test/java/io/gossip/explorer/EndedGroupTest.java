@@ -18,6 +18,7 @@ import io.gossip.transport.StartHold;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -187,6 +188,29 @@ class EndedGroupTest {
             restartTogether(fleet, Restart.KILL);
             fleet.data.forEach(member -> fleet.simulation.await(member.ready()));
             assertThat(fleet.increment(fleet.data.get(0))).isEqualTo(count + 1);
+        });
+    }
+
+    /** The first new member arrives while the survivor still announces that it leads. */
+    @Test
+    void aLeaderThatSurvivesItsFollowersDoesNotMakeItsGroupDurable() {
+        Fleet.run(SEED, fleet -> {
+            form(fleet, Bystander.NONE, 3);
+            String leader = fleet.group(fleet.data.get(0)).leader();
+            fleet.data.sort(
+                    Comparator.comparing(member -> member.host().toString().equals(leader)));
+            assertThat(fleet.data.getLast().host()).hasToString(leader);
+            GossipLock held = hold(fleet);
+            fleet.data.subList(0, 2).forEach(Member::kill);
+            fleet.options.setConsistentDataDir(DurableCluster.DIRECTORY);
+
+            startAgain(fleet, 0, Restart.KILL);
+            fleet.simulation.sleep(ofSeconds(15));
+            startAgain(fleet, 1, Restart.KILL);
+            fleet.data.forEach(member -> fleet.simulation.await(member.ready()));
+            restartInTurn(fleet, Restart.STOP, "2");
+
+            assertNewGroupWorks(fleet, held);
         });
     }
 

@@ -104,6 +104,11 @@ public final class GroupFates {
         return peers.stream().noneMatch(peer -> peer.isDurable && (peer.group().equals(group) || peer.isIn(voters)));
     }
 
+    /** {@return whether most of the voters in a group's last rosters are live} It holds for a group without a roster. */
+    public boolean hasLiveMajority(String group) {
+        return haveMajorities(configurations(group), peer -> peer.process == State.LIVE);
+    }
+
     /** {@return whether a group can never work again, and nobody is known to have its log} */
     public boolean hasEnded(String group) {
         return !peers.isEmpty() && ended.computeIfAbsent(group, this::decide);
